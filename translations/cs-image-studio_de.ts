@@ -51,10 +51,6 @@
         <translation>%1 wurde seit dem Lesen von einem anderen Programm entfernt</translation>
     </message>
     <message>
-        <source>%1 cannot be read: %2</source>
-        <translation>%1 ist nicht lesbar: %2</translation>
-    </message>
-    <message>
         <source>%1 was changed by another program since it was read</source>
         <translation>%1 wurde seit dem Lesen von einem anderen Programm geändert</translation>
     </message>
@@ -430,18 +426,6 @@
         <translation>Das Steuerzeichen entfernen</translation>
     </message>
     <message>
-        <source>byte 0x%1 is not valid UTF-8: save the file as UTF-8</source>
-        <translation>Byte 0x%1 ist kein gültiges UTF-8: speichern Sie die Datei als UTF-8</translation>
-    </message>
-    <message>
-        <source>the file is written in UTF-16: save it as UTF-8</source>
-        <translation>die Datei ist in UTF-16 geschrieben: speichern Sie sie als UTF-8</translation>
-    </message>
-    <message>
-        <source>the file holds binary data, not text: a YAML file is expected here</source>
-        <translation>die Datei enthält Binärdaten, keinen Text: hier wird eine YAML-Datei erwartet</translation>
-    </message>
-    <message>
         <source>this non-breaking space looks like a space but is part of the text: use a plain space</source>
         <translation>dieses geschützte Leerzeichen sieht wie ein Leerzeichen aus, ist aber Teil des Texts: nehmen Sie ein einfaches</translation>
     </message>
@@ -487,6 +471,10 @@
     <message>
         <source>%1: run again with %2.</source>
         <translation>%1: erneut mit %2 ausführen.</translation>
+    </message>
+    <message>
+        <source>This file is not UTF-8 text. Save it with the encoding UTF-8.</source>
+        <translation>Diese Datei ist kein UTF-8-Text. Speichern Sie sie mit der Kodierung UTF-8.</translation>
     </message>
 </context>
 <context>
@@ -786,10 +774,6 @@
         <translation>gate-plan: %1 kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>%1 file(s) of %2 copied to %3</source>
-        <translation>%1 Datei(en) von %2 nach %3 kopiert</translation>
-    </message>
-    <message>
         <source>--ask needs --no-dry-run: a dry run applies nothing</source>
         <translation>--ask braucht --no-dry-run: ein Probelauf wendet nichts an</translation>
     </message>
@@ -1036,14 +1020,6 @@
     <message>
         <source>Stopped. Run again to continue.</source>
         <translation>Gestoppt. Wiederholen Sie den Lauf, um fortzufahren.</translation>
-    </message>
-    <message>
-        <source>Failed, for the reason above.</source>
-        <translation>Aus dem oben genannten Grund fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>Failed: %1</source>
-        <translation>Fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>Failed: %1 of %2</source>
@@ -1830,10 +1806,6 @@
         <translation>Vom Gate blockiert: %1</translation>
     </message>
     <message>
-        <source>To allow it, run again with --allow-change %1</source>
-        <translation>Um es zu erlauben, wiederholen Sie den Befehl mit --allow-change %1</translation>
-    </message>
-    <message>
         <source>The files are generated. To see what would change: %1</source>
         <translation>Die Dateien sind erzeugt. Was sich ändern würde, zeigt: %1</translation>
     </message>
@@ -1892,10 +1864,6 @@
     <message>
         <source>Reason: %1</source>
         <translation>Grund: %1</translation>
-    </message>
-    <message>
-        <source>There are more reasons above.</source>
-        <translation>Weitere Gründe stehen oben.</translation>
     </message>
     <message>
         <source>--zone is required. --list-zones shows the choices.</source>
@@ -2074,10 +2042,6 @@
         <translation>Gibt die Anleitung aus, statt sie zu schreiben.</translation>
     </message>
     <message>
-        <source>The list is not UTF-8, and was read as Windows-1252. If a name looks wrong, save it as CSV UTF-8.</source>
-        <translation>Die Liste ist nicht in UTF-8 und wurde als Windows-1252 gelesen. Wenn ein Name falsch aussieht, speichern Sie sie als CSV UTF-8.</translation>
-    </message>
-    <message>
         <source>Shows which users would be removed, and edits nothing. It is rejected for a storage or an instance.</source>
         <translation>Zeigt, welche Benutzer entfernt würden, und ändert nichts. Für einen Speicher oder eine Instanz wird es abgelehnt.</translation>
     </message>
@@ -2248,6 +2212,10 @@
     <message>
         <source>removed</source>
         <translation>entfernt</translation>
+    </message>
+    <message>
+        <source>To apply without a question, add --yes.</source>
+        <translation>Um ohne Rückfrage anzuwenden, fügen Sie --yes hinzu.</translation>
     </message>
 </context>
 <context>
@@ -2872,14 +2840,6 @@
         <translation>„%1“ hat keine Laufzeit; `runtimes` braucht mindestens einen Eintrag</translation>
     </message>
     <message>
-        <source>every entry of `%1` needs one</source>
-        <translation>jeder Eintrag von `%1` braucht einen</translation>
-    </message>
-    <message>
-        <source> (%1: names are compared in lower case, with spaces as underscores)</source>
-        <translation> (%1: Namen werden in Kleinbuchstaben verglichen, Leerzeichen als Unterstriche)</translation>
-    </message>
-    <message>
         <source>`%1` is not read in %2/</source>
         <translation>`%1` wird in %2/ nicht gelesen</translation>
     </message>
@@ -2992,10 +2952,6 @@
         <translation>„%1“ hat keinen Typ.</translation>
     </message>
     <message>
-        <source>tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3.</source>
-        <translation>tf-aws ist nur ein Basistyp. Verwenden Sie tf-aws-ebs, tf-aws-efs oder tf-aws-s3.</translation>
-    </message>
-    <message>
         <source>`id` is missing: set it to a name for the project</source>
         <translation>`id` fehlt: tragen Sie einen Namen für das Projekt ein</translation>
     </message>
@@ -3020,22 +2976,6 @@
         <translation>dieser Wert stammt aus der Umgebung (%1) und kann auf einem anderen Computer abweichen</translation>
     </message>
     <message>
-        <source>`%1` has no type &apos;%2&apos;</source>
-        <translation>`%1` hat keinen Typ &apos;%2&apos;</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; and &apos;%2&apos; are both the default of `%3`. Remove `is_default` from one.</source>
-        <translation>&apos;%1&apos; und &apos;%2&apos; sind beide der Standard von `%3`. Entfernen Sie `is_default` bei einem.</translation>
-    </message>
-    <message>
-        <source>The alias &apos;%1&apos; is already used by &apos;%2&apos;.</source>
-        <translation>Der Alias &apos;%1&apos; wird bereits von &apos;%2&apos; verwendet.</translation>
-    </message>
-    <message>
-        <source>Runtime &apos;%1&apos; has no subnets. Add one under `subnets`.</source>
-        <translation>Die Runtime &apos;%1&apos; hat keine Subnetze. Fügen Sie eines unter `subnets` hinzu.</translation>
-    </message>
-    <message>
         <source>runtime &apos;%1&apos;: `subnet_id: default` selects a zone&apos;s subnet in the default VPC. Specify a subnet ID, or use it with `network: default`, `is_default: true` and the default `availability_zone`.</source>
         <translation>Runtime &apos;%1&apos;: `subnet_id: default` wählt das Subnetz einer Zone in der Standard-VPC. Geben Sie eine Subnetz-ID an, oder verwenden Sie es mit `network: default`, `is_default: true` und der Standardzone als `availability_zone`.</translation>
     </message>
@@ -3048,20 +2988,12 @@
         <translation>Ein Overlay darf %1 nicht enthalten. Erlaubt sind %2.</translation>
     </message>
     <message>
-        <source>--undeclare does not know the kind &apos;%1&apos;. It accepts %2.</source>
-        <translation>--undeclare kennt die Art &apos;%1&apos; nicht. Erlaubt sind %2.</translation>
-    </message>
-    <message>
         <source>%1 is written in braces. Put each top-level key on a line of its own.</source>
         <translation>%1 ist in geschweiften Klammern geschrieben. Setzen Sie jeden Schlüssel der obersten Ebene in eine eigene Zeile.</translation>
     </message>
     <message>
         <source>&apos;%1&apos; has no `type`, and `%2` has no default.</source>
         <translation>&apos;%1&apos; hat keinen `type`, und `%2` hat keinen Standard.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; attaches storage &apos;%2&apos;, which is not declared</source>
-        <translation>Die Instanz „%1“ bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
     </message>
     <message>
         <source>%1 has no key `%2`</source>
@@ -3090,10 +3022,6 @@
     <message>
         <source>This directory is inside the project %1. Run the command there, or pass `--root-dir %1`.</source>
         <translation>Dieses Verzeichnis liegt im Projekt %1. Führen Sie den Befehl dort aus oder übergeben Sie `--root-dir %1`.</translation>
-    </message>
-    <message>
-        <source>%1 has neither %2 nor files in cfg/. Create a project with `init-config`, or select one with --root-dir.</source>
-        <translation>%1 enthält weder %2 noch Dateien in cfg/. Erstellen Sie mit `init-config` ein Projekt oder wählen Sie eines mit --root-dir.</translation>
     </message>
     <message>
         <source>`%1` is encrypted in a short form, which generated files do not have; write the long form, such as a number without a unit, or do not encrypt it</source>
@@ -3200,10 +3128,6 @@
         <translation>Die YAML-Datei %1 hat auf oberster Ebene keine Zuordnung, aus der „%2“ gelesen werden könnte.</translation>
     </message>
     <message>
-        <source>Each entry needs a name. Begin it with `- name:`.</source>
-        <translation>Jeder Eintrag braucht einen Namen. Beginnen Sie ihn mit `- name:`.</translation>
-    </message>
-    <message>
         <source>`min_size` has no effect. Set the `size` of the storage instead.</source>
         <translation>`min_size` hat keine Wirkung. Setzen Sie stattdessen `size` beim Speicher.</translation>
     </message>
@@ -3304,14 +3228,6 @@
         <translation>%1: %2: „%3“ einer Deklaration darf nicht verschlüsselt sein, denn es bestimmt den Eintrag</translation>
     </message>
     <message>
-        <source>This name is empty or reserved. Write another.</source>
-        <translation>Dieser Name ist leer oder reserviert. Schreiben Sie einen anderen.</translation>
-    </message>
-    <message>
-        <source>A name cannot contain a slash or a backslash.</source>
-        <translation>Ein Name darf weder Schrägstrich noch Backslash enthalten.</translation>
-    </message>
-    <message>
         <source>Name &apos;%1&apos; in list for key &apos;%2&apos; contains template markers.</source>
         <translation>Der Name „%1“ in der Liste „%2“ enthält Vorlagenzeichen.</translation>
     </message>
@@ -3354,6 +3270,54 @@
     <message>
         <source>%1 names %2, but has a syntax error. Fix that first.</source>
         <translation>%1 nennt %2, hat aber einen Syntaxfehler. Beheben Sie zuerst diesen.</translation>
+    </message>
+    <message>
+        <source>TofuStorageBuilder must name its terraform module: tf-aws is only a base type. Use tf-aws-ebs, tf-aws-efs or tf-aws-s3.</source>
+        <translation>tf-aws ist nur ein Basistyp. Verwenden Sie tf-aws-ebs, tf-aws-efs oder tf-aws-s3.</translation>
+    </message>
+    <message>
+        <source>Unrecognized type/alias &apos;%1&apos; for %2_model</source>
+        <translation>Der Typ &apos;%1&apos; ist für %2 unbekannt</translation>
+    </message>
+    <message>
+        <source>Default value for type &apos;%1_model&apos; is already set to &apos;%2&apos;. Cannot override with &apos;%3&apos;. Remove `is_default` from one.</source>
+        <translation>&apos;%2&apos; und &apos;%3&apos; sind beide der Standard für %1. Entfernen Sie `is_default` bei einem.</translation>
+    </message>
+    <message>
+        <source>Instance Alias Collision: &apos;%1&apos; is already in use for %2_model! It refers to &apos;%3&apos;, so choose another alias.</source>
+        <translation>Der Alias &apos;%1&apos; ist für %2 schon vergeben. Er verweist auf &apos;%3&apos;; wählen Sie daher einen anderen.</translation>
+    </message>
+    <message>
+        <source>RuntimeNetworkingModel for network %1  has no subnets defined. Add one under `subnets`.</source>
+        <translation>Das Netzwerk %1 hat keine Subnetze. Fügen Sie eines unter `subnets` hinzu.</translation>
+    </message>
+    <message>
+        <source>Item in %1 is missing &apos;name&apos; field. Begin each entry of `%2` with `- name:`.</source>
+        <translation>Ein Eintrag in %1 hat keinen Namen. Beginnen Sie jeden Eintrag von `%2` mit `- name:`.</translation>
+    </message>
+    <message>
+        <source>Failed to read configuration from %1/cfg, and there is no %2. Create a project with `init-config`, or select one with --root-dir.</source>
+        <translation>%1 enthält weder %2 noch Dateien in cfg/. Erstellen Sie ein Projekt mit `init-config`, oder wählen Sie eines mit --root-dir.</translation>
+    </message>
+    <message>
+        <source>--undeclare &apos;%1&apos;: unknown kind &apos;%2&apos;; allowed: [%3]</source>
+        <translation>--undeclare &apos;%1&apos;: Die Art &apos;%2&apos; ist unbekannt. Erlaubt sind: %3</translation>
+    </message>
+    <message>
+        <source>storage: instances [%1] attach unknown storage &apos;%2&apos;</source>
+        <translation>Die Instanzen %1 binden den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
+    </message>
+    <message>
+        <source>Name &apos;%1&apos; contains invalid characters. Remove the slash or backslash.</source>
+        <translation>Der Name &apos;%1&apos; enthält ungültige Zeichen. Entfernen Sie den Schrägstrich oder Backslash.</translation>
+    </message>
+    <message>
+        <source>%1: a name may not be &apos;%2&apos;. Write another.</source>
+        <translation>%1: Ein Name darf nicht &apos;%2&apos; lauten. Schreiben Sie einen anderen.</translation>
+    </message>
+    <message>
+        <source>%1: an alias may not be &apos;%2&apos;. Write another.</source>
+        <translation>%1: Ein Alias darf nicht &apos;%2&apos; lauten. Schreiben Sie einen anderen.</translation>
     </message>
 </context>
 <context>
@@ -3577,16 +3541,16 @@
 <context>
     <name>csis::csv</name>
     <message>
-        <source>This is not a text file. In the spreadsheet, save it as CSV.</source>
-        <translation>Dies ist keine Textdatei. Speichern Sie die Tabelle als CSV.</translation>
-    </message>
-    <message>
         <source>Row %1: A quotation mark is not closed. Close it, or remove it.</source>
         <translation>Zeile %1: Ein Anführungszeichen ist nicht geschlossen. Schließen oder entfernen Sie es.</translation>
     </message>
     <message>
-        <source>This is a workbook, such as an .xlsx file, and not text. Open it in the spreadsheet, choose File &gt; Save As, and save it as CSV.</source>
-        <translation>Das ist eine Arbeitsmappe, etwa eine .xlsx-Datei, und kein Text. Öffnen Sie sie in der Tabellenkalkulation, wählen Sie Datei &gt; Speichern unter und speichern Sie sie als CSV.</translation>
+        <source>This is a workbook, such as an .xlsx file, and not text. Open it in the spreadsheet, choose File &gt; Save As, and save it as &quot;CSV UTF-8&quot;.</source>
+        <translation>Dies ist eine Arbeitsmappe, etwa eine .xlsx-Datei, und kein Text. Öffnen Sie sie in der Tabellenkalkulation, wählen Sie Datei &gt; Speichern unter, und speichern Sie sie als „CSV UTF-8“.</translation>
+    </message>
+    <message>
+        <source>In Excel, choose File &gt; Save As, and then &quot;CSV UTF-8&quot;.</source>
+        <translation>Wählen Sie in Excel Datei &gt; Speichern unter und dann „CSV UTF-8“.</translation>
     </message>
 </context>
 <context>
@@ -3686,10 +3650,6 @@
     <message>
         <source>This tree has no commit to compare with: %1</source>
         <translation>Dieses Projekt hat keinen Commit zum Vergleichen: %1</translation>
-    </message>
-    <message>
-        <source>git&apos;s answer could not be read</source>
-        <translation>die Ausgabe von git ist nicht lesbar</translation>
     </message>
     <message>
         <source>Cannot start the sandbox until the project loads. Fix its errors first.</source>
@@ -4070,18 +4030,6 @@
         <translation>Abhilfen</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Hinweis</translation>
-    </message>
-    <message>
         <source>Cut</source>
         <translation>Ausschneiden</translation>
     </message>
@@ -4372,18 +4320,6 @@
 <context>
     <name>csis::forms::FieldRow</name>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Hinweis</translation>
-    </message>
-    <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
     </message>
@@ -4450,18 +4386,6 @@
         <translation>%1 · %2</translation>
     </message>
     <message>
-        <source>Error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>Hinweis</translation>
-    </message>
-    <message>
         <source>Select an item in the outline, or put the cursor inside one, to edit its fields here.</source>
         <translation>Wählen Sie einen Eintrag in der Gliederung oder setzen Sie den Cursor hinein, um hier seine Felder zu bearbeiten.</translation>
     </message>
@@ -4506,14 +4430,6 @@
 </context>
 <context>
     <name>csis::forms::MapEditor</name>
-    <message>
-        <source>Add to %1</source>
-        <translation>Zu %1 hinzufügen</translation>
-    </message>
-    <message>
-        <source>Add</source>
-        <translation>Hinzufügen</translation>
-    </message>
     <message>
         <source>key</source>
         <translation>Schlüssel</translation>
@@ -4627,14 +4543,6 @@
     <message>
         <source>it is not a file that `plan --out` wrote</source>
         <translation>diese Datei stammt nicht von `plan --out`</translation>
-    </message>
-    <message>
-        <source>NOT REVIEWED: the reviewed run has no plan for this root module. Plan again and review that plan.</source>
-        <translation>NOT REVIEWED: Der geprüfte Lauf hat keinen Plan für dieses Root-Modul. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
-    </message>
-    <message>
-        <source>NOT REVIEWED: the plan differs from the reviewed one. Plan again and review that plan.</source>
-        <translation>NOT REVIEWED: Der Plan weicht vom geprüften ab. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
     </message>
     <message>
         <source>the state is not a JSON state of format 4</source>
@@ -5510,10 +5418,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 Tage alt</translation>
     </message>
     <message>
-        <source>%1: binary &apos;%2&apos; not found (declared in cfg/executables.yml; an absolute path, or a name on PATH)</source>
-        <translation>%1: Programm „%2“ nicht gefunden (deklariert in cfg/executables.yml; ein absoluter Pfad oder ein Name im PATH)</translation>
-    </message>
-    <message>
         <source>profile &apos;%1&apos; is not in the AWS configuration</source>
         <translation>Profil „%1“ steht nicht in der AWS-Konfiguration</translation>
     </message>
@@ -5648,6 +5552,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The profile %1 signs in through the AWS CLI. Install its version 2.9 or later.</source>
         <translation>Das Profil %1 meldet sich über die AWS CLI an. Installieren Sie deren Version 2.9 oder neuer.</translation>
+    </message>
+    <message>
+        <source>The program &apos;%1&apos; was not found. Install it, so that it is on PATH.</source>
+        <translation>Das Programm „%1“ wurde nicht gefunden. Installieren Sie es so, dass es im PATH liegt.</translation>
     </message>
 </context>
 <context>
@@ -5800,6 +5708,21 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>warning: cannot write the log to %1: %2. Set CSIS_LOG to a writable file.</source>
         <translation>Warnung: Das Protokoll lässt sich nicht nach %1 schreiben: %2. Setzen Sie CSIS_LOG auf eine beschreibbare Datei.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::look</name>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
     </message>
 </context>
 <context>
@@ -7594,22 +7517,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Subnetz der Instanzen. Standard ist das Subnetz der Zone in der Standard-VPC.</translation>
     </message>
     <message>
-        <source>a storage builder&apos;s module inputs go under `variables`</source>
-        <translation>die Moduleingaben eines Speicher-Builders stehen unter `variables`</translation>
-    </message>
-    <message>
-        <source>an instance belongs to the `group` of its image</source>
-        <translation>eine Instanz gehört zur `group` ihres Images</translation>
-    </message>
-    <message>
-        <source>User &apos;%1&apos; cannot have aliases. Remove `aliases`.</source>
-        <translation>Der Benutzer &apos;%1&apos; kann keine Aliasse haben. Entfernen Sie `aliases`.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos;: the group ALL is no longer supported. List the groups, or set `public_read: true`.</source>
-        <translation>Speicher &apos;%1&apos;: Die Gruppe ALL wird nicht mehr unterstützt. Führen Sie die Gruppen auf, oder setzen Sie `public_read: true`.</translation>
-    </message>
-    <message>
         <source>Takes a snapshot before an EBS volume, or an instance&apos;s root volume, is deleted. Defaults to `config.final_snapshots`.</source>
         <translation>Erstellt einen Snapshot, bevor ein EBS-Volume oder das Root-Volume einer Instanz gelöscht wird. Standard ist `config.final_snapshots`.</translation>
     </message>
@@ -8442,14 +8349,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 „%2“: teardown_after: Die Dauer „%3“ muss eine Zahl mit m, h oder d sein</translation>
     </message>
     <message>
-        <source>`mount_point` is empty. Write a path such as /data, or remove the key.</source>
-        <translation>`mount_point` ist leer. Schreiben Sie einen Pfad wie /data, oder entfernen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>`min_size` must be above 0, and has no effect. Remove it, and set the `size` of the storage instead.</source>
-        <translation>`min_size` muss größer als 0 sein und hat keine Wirkung. Entfernen Sie es und setzen Sie stattdessen `size` des Speichers.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; cannot be finalized without an image specified.</source>
         <translation>Die Instanz „%1“ braucht ein Image.</translation>
     </message>
@@ -8460,18 +8359,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>User %1 has uid %2; uid must be at least 1024.</source>
         <translation>Der Benutzer %1 hat die uid %2; sie muss mindestens 1024 sein.</translation>
-    </message>
-    <message>
-        <source>Aliases are not allowed for User items. Found aliases: {%1} in %2.</source>
-        <translation>Benutzer dürfen keine Aliase haben. Gefunden: {%1} in %2.</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; uses the retired &apos;ALL&apos; group value; declare the specific allowed groups, or &apos;public_read: true&apos; for an open mount (DESIGN Q3/N3)</source>
-        <translation>Der Speicher „%1“ verwendet den abgeschafften Wert `ALL`; nennen Sie die erlaubten Gruppen, oder öffnen Sie ihn mit `public_read: true`</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; declares &apos;groups&apos;; V2 removed per-instance groups (and the ALL magic value): the owning group lives on the instance image (DESIGN §3F2, rev 12). Set &apos;group:&apos; on the image instead.</source>
-        <translation>Die Instanz „%1“ deklariert `groups`, aber die Gruppe gehört zum Image der Instanz. Setzen Sie stattdessen `group:` am Image.</translation>
     </message>
     <message>
         <source>Existing buckets and services that every user of the instances can use.</source>
@@ -8752,6 +8639,58 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>To make a storage read-only, list it as `{name: NAME, read_only: true}` under an instance&apos;s `storages`. To only read a bucket that exists, write `access: {read: [s3://BUCKET]}` instead of a storage, at the top level of csis.yaml or on a group.</source>
         <translation>Um einen Speicher vor dem Schreiben zu schützen, tragen Sie ihn als `{name: NAME, read_only: true}` unter `storages` einer Instanz ein. Um einen vorhandenen Bucket nur zu lesen, schreiben Sie statt eines Speichers `access: {read: [s3://BUCKET]}`, auf der obersten Ebene von csis.yaml oder bei einer Gruppe.</translation>
+    </message>
+    <message>
+        <source>%1: `parameters` was retired. Inputs to a storage module call are `variables:` (typed per provider; see the module&apos;s variables.tf); a wrapped executable&apos;s command line is the plugin&apos;s own -- delete `parameters` from image builders.</source>
+        <translation>%1: `parameters` wird nicht mehr unterstützt. Die Eingaben eines Speichermoduls stehen unter `variables:` (siehe variables.tf des Moduls). Entfernen Sie `parameters` aus Image-Buildern.</translation>
+    </message>
+    <message>
+        <source>`mount_point` is empty.</source>
+        <translation>`mount_point` ist leer.</translation>
+    </message>
+    <message>
+        <source>StorageMapping &apos;%1&apos; must have a mount_point specified.</source>
+        <translation>Für den Speicher &apos;%1&apos; ist `mount_point` leer.</translation>
+    </message>
+    <message>
+        <source>%1 Write a path such as /data, or remove the key.</source>
+        <translation>%1 Schreiben Sie einen Pfad wie /data, oder entfernen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>`min_size` must be above 0.</source>
+        <translation>`min_size` muss größer als 0 sein.</translation>
+    </message>
+    <message>
+        <source>StorageMapping &apos;%1&apos; must have a positive min_size specified. Got: %2.</source>
+        <translation>Für den Speicher &apos;%1&apos; muss `min_size` größer als 0 sein, ist aber %2.</translation>
+    </message>
+    <message>
+        <source>%1 The key has no effect. Remove it, and set the `size` of the storage instead.</source>
+        <translation>%1 Der Schlüssel hat keine Wirkung. Entfernen Sie ihn, und setzen Sie stattdessen `size` des Speichers.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: on_failure &apos;%2&apos; is not one of (%3)</source>
+        <translation>Instanz &apos;%1&apos;: `on_failure` darf nicht &apos;%2&apos; sein. Erlaubt sind: %3</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: image_policy &apos;%2&apos; is not one of (%3)</source>
+        <translation>Instanz &apos;%1&apos;: `image_policy` darf nicht &apos;%2&apos; sein. Erlaubt sind: %3</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; declares &apos;groups&apos;; the owning group lives on the instance image. Set &apos;group:&apos; on the image instead.</source>
+        <translation>Die Instanz &apos;%1&apos; hat `groups`, gehört aber zur Gruppe ihres Images. Setzen Sie stattdessen `group:` beim Image.</translation>
+    </message>
+    <message>
+        <source>Aliases are not allowed for User items. Found aliases: {%1} in %2. Remove `aliases`.</source>
+        <translation>Benutzer können keine Aliase haben, aber %2 hat %1. Entfernen Sie `aliases`.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; uses the retired &apos;ALL&apos; group value; declare the specific allowed groups, or &apos;public_read: true&apos; for an open mount</source>
+        <translation>Speicher &apos;%1&apos;: Die Gruppe ALL wird nicht mehr unterstützt. Nennen Sie die Gruppen, oder setzen Sie `public_read: true`</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; has share_mode &apos;%2&apos;; expected one of (%3)</source>
+        <translation>Speicher &apos;%1&apos;: `share_mode` darf nicht &apos;%2&apos; sein. Erlaubt sind: %3</translation>
     </message>
 </context>
 <context>
@@ -9167,97 +9106,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::people::ListColumns</name>
-    <message>
-        <source>Choose with --column %1=COLUMN, where COLUMN is a title or a number.</source>
-        <translation>Wählen Sie mit --column %1=COLUMN, wobei COLUMN ein Titel oder eine Nummer ist.</translation>
-    </message>
-    <message>
-        <source>Choose the column for “%1”.</source>
-        <translation>Wählen Sie die Spalte für „%1“.</translation>
-    </message>
-    <message>
-        <source>The list has no column “%1”. Its columns are %2.</source>
-        <translation>Die Liste hat keine Spalte „%1“. Ihre Spalten sind %2.</translation>
-    </message>
-    <message>
-        <source>Several columns have the title “%1”. Give the number of one.</source>
-        <translation>Mehrere Spalten haben den Titel „%1“. Geben Sie die Nummer einer Spalte an.</translation>
-    </message>
-    <message>
-        <source>Several columns have SSH keys: %1.</source>
-        <translation>Mehrere Spalten enthalten SSH-Schlüssel: %1.</translation>
-    </message>
-    <message>
-        <source>Several columns could have the accounts on %1: %2.</source>
-        <translation>Mehrere Spalten könnten die Konten bei %1 enthalten: %2.</translation>
-    </message>
-    <message>
-        <source>Several columns could have the login names: %1.</source>
-        <translation>Mehrere Spalten könnten die Anmeldenamen enthalten: %1.</translation>
-    </message>
-    <message>
-        <source>No column has login names, email addresses or accounts.</source>
-        <translation>Keine Spalte enthält Anmeldenamen, E-Mail-Adressen oder Konten.</translation>
-    </message>
-    <message>
-        <source>Write ROLE=COLUMN, as in login=2. The roles are %1.</source>
-        <translation>Schreiben Sie ROLE=COLUMN, etwa login=2. Die Rollen sind %1.</translation>
-    </message>
-    <message>
-        <source>Only the keys can come from several columns.</source>
-        <translation>Nur die Schlüssel können aus mehreren Spalten kommen.</translation>
-    </message>
-    <message>
-        <source>Login name</source>
-        <translation>Anmeldename</translation>
-    </message>
-    <message>
-        <source>SSH key</source>
-        <translation>SSH-Schlüssel</translation>
-    </message>
-    <message>
-        <source>Administrator</source>
-        <translation>Administrator</translation>
-    </message>
-    <message>
-        <source>First name</source>
-        <translation>Vorname</translation>
-    </message>
-    <message>
-        <source>Last name</source>
-        <translation>Nachname</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>Spalte %1</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>„%1“</translation>
-    </message>
-    <message>
-        <source>%1 from the account</source>
-        <translation>%1 aus dem Konto</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>%1 aus %2</translation>
-    </message>
-    <message>
-        <source>no keys or accounts</source>
-        <translation>keine Schlüssel oder Konten</translation>
-    </message>
-    <message>
-        <source>Columns: %1.</source>
-        <translation>Spalten: %1.</translation>
-    </message>
-    <message>
-        <source>These columns are not used: %1.</source>
-        <translation>Diese Spalten werden nicht verwendet: %1.</translation>
-    </message>
-</context>
-<context>
     <name>csis::operations::LiveUpdate</name>
     <message>
         <source>its launch script has not started</source>
@@ -9435,191 +9283,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>An apply failed to change its type, which stops an instance first.</source>
         <translation>Die Änderung ihres Typs ist fehlgeschlagen; dafür wird eine Instanz zuerst gestoppt.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::people::UserAddition</name>
-    <message>
-        <source>Row %1 has the same login name. Remove one of them.</source>
-        <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
-    </message>
-    <message>
-        <source>%1 is in the project already, and stays as it is.</source>
-        <translation>%1 ist bereits im Projekt und bleibt unverändert.</translation>
-    </message>
-    <message>
-        <source>The project has a user %1 with other keys or rights. Edit that entry, or choose another login name.</source>
-        <translation>Das Projekt hat einen Benutzer %1 mit anderen Schlüsseln oder Rechten. Bearbeiten Sie diesen Eintrag, oder wählen Sie einen anderen Anmeldenamen.</translation>
-    </message>
-    <message>
-        <source>%1 has no SSH key, and cannot log in until you add one.</source>
-        <translation>%1 hat keinen SSH-Schlüssel und kann sich erst anmelden, wenn Sie einen hinzufügen.</translation>
-    </message>
-    <message>
-        <source>%1 (administrator)</source>
-        <translation>%1 (Administrator)</translation>
-    </message>
-    <message>
-        <source>There is no group named %1.</source>
-        <translation>Es gibt keine Gruppe namens %1.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be brought back, because it is not among the people to add.</source>
-        <translation>%1 kann nicht zurückgeholt werden, weil der Name nicht unter den hinzuzufügenden Personen ist.</translation>
-    </message>
-    <message>
-        <source>This row is skipped. A removed user had this login name with other keys, and this person would get their files. For a new person, choose another login name.</source>
-        <translation>Diese Zeile wird übersprungen. Ein entfernter Benutzer hatte diesen Anmeldenamen mit anderen Schlüsseln, und diese Person bekäme seine Dateien. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
-    </message>
-    <message>
-        <source>For the same person, add --restore-access %1.</source>
-        <translation>Für dieselbe Person ergänzen Sie --restore-access %1.</translation>
-    </message>
-    <message>
-        <source>For the same person, enter the name under “Bring back”.</source>
-        <translation>Für dieselbe Person tragen Sie den Namen unter „Zurückholen“ ein.</translation>
-    </message>
-    <message>
-        <source>This row has a key that was removed from the project. It stays removed.</source>
-        <translation>Diese Zeile enthält einen Schlüssel, der aus dem Projekt entfernt wurde. Er bleibt entfernt.</translation>
-    </message>
-    <message>
-        <source>%1 exists and has other keys, which keep working. For a new person, choose another login name.</source>
-        <translation>%1 ist vorhanden und hat andere Schlüssel, die weiter gelten. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
-    </message>
-    <message>
-        <source>%1 is in the project already, as %2.</source>
-        <translation>%1 ist bereits im Projekt, als %2.</translation>
-    </message>
-    <message>
-        <source>%1 (with a key of %2)</source>
-        <translation>%1 (mit einem Schlüssel von %2)</translation>
-    </message>
-    <message>
-        <source>%1 was removed, and comes back with the same files.</source>
-        <translation>%1 wurde entfernt und kommt mit denselben Dateien zurück.</translation>
-    </message>
-    <message>
-        <source>A removed user had the login name %1, and no key shows that this is the same person. They would get that user&apos;s files. For a new person, choose another login name.</source>
-        <translation>Ein entfernter Benutzer hatte den Anmeldenamen %1, und kein Schlüssel zeigt, dass dies dieselbe Person ist. Sie bekäme die Dateien dieses Benutzers. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
-    </message>
-    <message>
-        <source>%1 gets the files of the removed user of that name.</source>
-        <translation>%1 bekommt die Dateien des entfernten Benutzers mit diesem Namen.</translation>
-    </message>
-    <message>
-        <source>The next apply asks you to confirm this.</source>
-        <translation>Beim nächsten Anwenden müssen Sie das bestätigen.</translation>
-    </message>
-    <message>
-        <source>These people were removed from the project, and are skipped: %1.</source>
-        <translation>Diese Personen wurden aus dem Projekt entfernt und werden übersprungen: %1.</translation>
-    </message>
-    <message>
-        <source>To bring one back, add --restore-access NAME.</source>
-        <translation>Um jemanden zurückzuholen, ergänzen Sie --restore-access NAME.</translation>
-    </message>
-    <message>
-        <source>To bring one back, enter the name under “Bring back”.</source>
-        <translation>Um jemanden zurückzuholen, tragen Sie den Namen unter „Zurückholen“ ein.</translation>
-    </message>
-    <message>
-        <source>The project would have %1 users, which is more than the tags of an instance can list. They hold about 260. Give each instance its own `users`, or add fewer people.</source>
-        <translation>Das Projekt hätte %1 Benutzer, mehr als die Tags einer Instanz aufzählen können. Sie fassen etwa 260. Geben Sie jeder Instanz eigene `users`, oder fügen Sie weniger Personen hinzu.</translation>
-    </message>
-    <message>
-        <source>%1 people on the list are in the project already, and stay as they are.</source>
-        <translation>%1 Personen auf der Liste sind bereits im Projekt und bleiben unverändert.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::people::UserList</name>
-    <message>
-        <source>Write yes or no in the column for administrators.</source>
-        <translation>Schreiben Sie in die Spalte für Administratoren ja oder nein.</translation>
-    </message>
-    <message>
-        <source>The row has more cells than the header. Put quotation marks around a cell that contains the separator.</source>
-        <translation>Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie eine Zelle, die das Trennzeichen enthält, in Anführungszeichen.</translation>
-    </message>
-    <message>
-        <source>After the login name, write an SSH public key, github:NAME, gitlab:NAME or admin. Other columns need a header row.</source>
-        <translation>Schreiben Sie nach dem Anmeldenamen einen öffentlichen SSH-Schlüssel, github:NAME, gitlab:NAME oder admin. Andere Spalten brauchen eine Kopfzeile.</translation>
-    </message>
-    <message>
-        <source>Row %1 (%2): %3</source>
-        <translation>Zeile %1 (%2): %3</translation>
-    </message>
-    <message>
-        <source>Row %1: %2</source>
-        <translation>Zeile %1: %2</translation>
-    </message>
-    <message>
-        <source>A list can have %1 people and 1 MiB at most. Split it.</source>
-        <translation>Eine Liste kann höchstens %1 Personen und 1 MiB umfassen. Teilen Sie sie auf.</translation>
-    </message>
-    <message>
-        <source>Line %1 has a private key, which must stay secret. Use the file that ends in .pub.</source>
-        <translation>Zeile %1 enthält einen privaten Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei, die auf .pub endet.</translation>
-    </message>
-    <message>
-        <source>The login name is missing.</source>
-        <translation>Der Anmeldename fehlt.</translation>
-    </message>
-    <message>
-        <source>A login name begins with a letter, and has up to 32 letters, digits, dots, hyphens and underscores, without accents.</source>
-        <translation>Ein Anmeldename beginnt mit einem Buchstaben und hat bis zu 32 Buchstaben, Ziffern, Punkte, Bindestriche und Unterstriche, ohne Umlaute und Akzente.</translation>
-    </message>
-    <message>
-        <source>The cell in %1 holds a key or a part of another row. Look for a stray quotation mark or a missing cell.</source>
-        <translation>Die Zelle in %1 enthält einen Schlüssel oder einen Teil einer anderen Zeile. Suchen Sie nach einem überzähligen Anführungszeichen oder einer fehlenden Zelle.</translation>
-    </message>
-    <message>
-        <source>The cell in %1 is “%2”.</source>
-        <translation>Die Zelle in %1 lautet „%2“.</translation>
-    </message>
-    <message>
-        <source>After a key, “admin” is only the key&apos;s comment. For an administrator, write it before the key.</source>
-        <translation>Nach einem Schlüssel ist „admin“ nur dessen Kommentar. Für einen Administrator schreiben Sie es vor den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>These rows are not read as people: %1.</source>
-        <translation>Diese Zeilen werden nicht als Personen gelesen: %1.</translation>
-    </message>
-    <message>
-        <source>A list can have %1 columns at most. Delete those that are not needed.</source>
-        <translation>Eine Liste kann höchstens %1 Spalten haben. Löschen Sie die nicht benötigten.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::people::UserRemoval</name>
-    <message>
-        <source>They keep their access until you run `%1`.</source>
-        <translation>Sie behalten ihren Zugang, bis Sie `%1` ausführen.</translation>
-    </message>
-    <message>
-        <source>The next apply removes their access to %1, and ends their sessions.</source>
-        <translation>Das nächste Anwenden entzieht ihnen den Zugang zu %1 und beendet ihre Sitzungen.</translation>
-    </message>
-    <message>
-        <source>An apply does not end their access to %1, because live updates are off there. Turn them on, or replace each of these instances.</source>
-        <translation>Das Anwenden beendet ihren Zugang zu %1 nicht, weil Live-Aktualisierungen dort ausgeschaltet sind. Schalten Sie sie ein, oder ersetzen Sie jede dieser Instanzen.</translation>
-    </message>
-    <message>
-        <source>According to meta-state, they have no account on a deployed instance.</source>
-        <translation>Laut Meta-State haben sie auf keiner bereitgestellten Instanz ein Konto.</translation>
-    </message>
-    <message>
-        <source>These groups have no members left: %1.</source>
-        <translation>Diese Gruppen haben keine Mitglieder mehr: %1.</translation>
-    </message>
-    <message>
-        <source>No administrator is left, so no user will have sudo.</source>
-        <translation>Es bleibt kein Administrator, daher hat kein Benutzer mehr sudo.</translation>
-    </message>
-    <message>
-        <source>Only administrators keep an account on %1.</source>
-        <translation>Auf %1 behalten nur Administratoren ein Konto.</translation>
     </message>
 </context>
 <context>
@@ -10489,12 +10152,1103 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>seine Builds wären nicht von denen seines OS-Builders zu unterscheiden; benennen Sie eines von beiden um</translation>
     </message>
     <message>
-        <source>Packer plugin &apos;%1&apos; requested with different sources: %2 (requested by %3)</source>
-        <translation>Das Packer-Plugin „%1“ wird aus verschiedenen Quellen verlangt: %2 (verlangt von %3)</translation>
-    </message>
-    <message>
         <source>Packer variable &apos;%1&apos; redefined with different attributes in workspace &apos;%2&apos;</source>
         <translation>Die Packer-Variable „%1“ ist in „%2“ mit anderen Attributen erneut definiert</translation>
+    </message>
+    <message>
+        <source>Packer plugin &apos;%1&apos; requested with different sources: %2 (requested by %3). Use the same `source` in all of them.</source>
+        <translation>Das Packer-Plugin &apos;%1&apos; hat verschiedene Quellen: %2 (angefordert von %3). Verwenden Sie überall dieselbe `source`.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::AccessText</name>
+    <message>
+        <source>When %1 starts: %2</source>
+        <translation>Beim Start von %1: %2</translation>
+    </message>
+    <message>
+        <source>When %1 start: %2</source>
+        <translation>Beim Start von %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 They are %2.</source>
+        <translation>%1 Es sind %2.</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>%1 loses sudo on %2.</source>
+        <translation>%1 verliert sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 lose sudo on %2.</source>
+        <translation>%1 verlieren sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>A key of %1 stops working on %2.</source>
+        <translation>Ein Schlüssel von %1 gilt auf %2 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Keys of %1 stop working on %2.</source>
+        <translation>Schlüssel von %1 gelten auf %2 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 becomes %2 on %3, with the same files. Their sessions end.</source>
+        <translation>%1 wird auf %3 zu %2, mit denselben Dateien. Die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked access to %2.</source>
+        <translation>%1 erhält den entzogenen Zugriff auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 get back the revoked access to %2.</source>
+        <translation>%1 erhalten den entzogenen Zugriff auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 gains access to %2.</source>
+        <translation>%1 erhält Zugang zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain access to %2.</source>
+        <translation>%1 erhalten Zugang zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 has no SSH key and cannot log in to %2.</source>
+        <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
+    </message>
+    <message>
+        <source>%1 have no SSH key and cannot log in to %2.</source>
+        <translation>%1 haben keinen SSH-Schlüssel und können sich nicht auf %2 anmelden.</translation>
+    </message>
+    <message>
+        <source>%1 gets back the revoked sudo on %2.</source>
+        <translation>%1 erhält die entzogenen sudo-Rechte auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 get back the revoked sudo on %2.</source>
+        <translation>%1 erhalten die entzogenen sudo-Rechte auf %2 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 gains sudo on %2.</source>
+        <translation>%1 erhält sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain sudo on %2.</source>
+        <translation>%1 erhalten sudo auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 has root access to %2 through Docker.</source>
+        <translation>%1 hat über Docker Root-Zugriff auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 have root access to %2 through Docker.</source>
+        <translation>%1 haben über Docker Root-Zugriff auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses Docker on %2, and their sessions end.</source>
+        <translation>%1 verliert Docker auf %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 lose Docker on %2, and their sessions end.</source>
+        <translation>%1 verlieren Docker auf %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>A revoked key of %1 works again on %2.</source>
+        <translation>Ein widerrufener Schlüssel von %1 funktioniert wieder auf %2.</translation>
+    </message>
+    <message>
+        <source>Revoked keys of %1 work again on %2.</source>
+        <translation>Widerrufene Schlüssel von %1 funktionieren wieder auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gains a key on %2.</source>
+        <translation>%1 erhält einen Schlüssel auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 gain a key on %2.</source>
+        <translation>%1 erhalten einen Schlüssel auf %2.</translation>
+    </message>
+    <message>
+        <source>%1 loses access to %2, and their sessions end.</source>
+        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>%1 lose access to %2, and their sessions end.</source>
+        <translation>%1 verlieren den Zugang zu %2, und ihre Sitzungen enden.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::AccountText</name>
+    <message>
+        <source>AWS account of %1</source>
+        <translation>AWS-Konto von %1</translation>
+    </message>
+    <message>
+        <source>AWS account</source>
+        <translation>AWS-Konto</translation>
+    </message>
+    <message>
+        <source>adds the bucket %1</source>
+        <translation>fügt den Bucket %1 hinzu</translation>
+    </message>
+    <message>
+        <source>adds the role %1</source>
+        <translation>fügt die Rolle %1 hinzu</translation>
+    </message>
+    <message>
+        <source>no instance needs this project&apos;s endpoints any more</source>
+        <translation>keine Instanz benötigt mehr die Endpunkte dieses Projekts</translation>
+    </message>
+    <message>
+        <source>instances without it need endpoints, unless their subnet has a route to Systems Manager</source>
+        <translation>Instanzen ohne diese Einstellung benötigen Endpunkte, sofern ihr Subnetz keine Route zu Systems Manager hat</translation>
+    </message>
+    <message>
+        <source>every user of the instances gets %1</source>
+        <translation>alle Benutzer der Instanzen erhalten %1</translation>
+    </message>
+    <message>
+        <source>the instances lose %1</source>
+        <translation>die Instanzen verlieren %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::ChangeText</name>
+    <message>
+        <source>%1 will be created, empty.</source>
+        <translation>%1 wird leer angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 will be created.</source>
+        <translation>%1 wird erstellt.</translation>
+    </message>
+    <message>
+        <source>%1 will be replaced. Its root volume is deleted after a snapshot; its storages are kept.</source>
+        <translation>%1 wird ersetzt. Ihr Root-Volume wird nach einem Snapshot gelöscht; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 will be replaced. Its root volume is lost; its storages are kept.</source>
+        <translation>%1 wird ersetzt. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 is deployed, but no longer declared.</source>
+        <translation>%1 ist bereitgestellt, aber nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted after a snapshot.</source>
+        <translation>%1 wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted, and no copy is made.</source>
+        <translation>%1 wird gelöscht, ohne dass eine Kopie entsteht.</translation>
+    </message>
+    <message>
+        <source>%1 stays in AWS, and will no longer be managed.</source>
+        <translation>%1 bleibt in AWS und wird nicht mehr verwaltet.</translation>
+    </message>
+    <message>
+        <source>Storage %1</source>
+        <translation>Speicher %1</translation>
+    </message>
+    <message>
+        <source>Instance %1</source>
+        <translation>Instanz %1</translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1, which restarts it if it runs</source>
+        <translation>%1, wodurch sie neu startet, falls sie läuft</translation>
+    </message>
+    <message>
+        <source>%1, which lowers its protection</source>
+        <translation>%1, was den Schutz verringert</translation>
+    </message>
+    <message>
+        <source>%1, which deletes its volume after a snapshot</source>
+        <translation>%1, wodurch das Volume nach einem Snapshot gelöscht wird</translation>
+    </message>
+    <message>
+        <source>%1, which deletes data</source>
+        <translation>%1, was Daten löscht</translation>
+    </message>
+    <message>
+        <source>%1, with its data</source>
+        <translation>%1, mit den Daten</translation>
+    </message>
+    <message>
+        <source>unmounts %1, which ends the programs that use it</source>
+        <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
+    </message>
+    <message>
+        <source>%1 is stopped.</source>
+        <translation>%1 ist gestoppt.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped at the last apply.</source>
+        <translation>%1 war beim letzten Anwenden gestoppt.</translation>
+    </message>
+    <message>
+        <source>It takes the applied accounts and mounts at its next start.</source>
+        <translation>Sie übernimmt die angewendeten Konten und Einhängepunkte beim nächsten Start.</translation>
+    </message>
+    <message>
+        <source>Starting it changes nothing inside it.</source>
+        <translation>Ein Start allein ändert in ihr nichts.</translation>
+    </message>
+    <message>
+        <source>Changes: %1.</source>
+        <translation>Änderungen: %1.</translation>
+    </message>
+    <message>
+        <source>Not every applied setting is known for %1. A plan compares them with AWS, and an apply records them.</source>
+        <translation>Für %1 ist nicht jede angewendete Einstellung bekannt. Ein Plan vergleicht sie mit AWS, und das Anwenden zeichnet sie auf.</translation>
+    </message>
+    <message>
+        <source>Everything is in effect.</source>
+        <translation>Alles ist wirksam.</translation>
+    </message>
+    <message>
+        <source>Not everything was checked:</source>
+        <translation>Nicht alles wurde geprüft:</translation>
+    </message>
+    <message>
+        <source>Not everything is in effect:</source>
+        <translation>Nicht alles ist wirksam:</translation>
+    </message>
+    <message>
+        <source>The gate blocked that.</source>
+        <translation>Das Gate hat das blockiert.</translation>
+    </message>
+    <message>
+        <source>This run did not apply %1. Run an apply that includes and allows it.</source>
+        <translation>Dieser Lauf hat %1 nicht angewendet. Starten Sie einen Lauf, der es einschließt und erlaubt.</translation>
+    </message>
+    <message>
+        <source>%1 will be rolled back, after a snapshot of its current data.</source>
+        <translation>%1 wird nach einem Snapshot der aktuellen Daten zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>%1 will move to another zone with its data.</source>
+        <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
+    </message>
+    <message>
+        <source>%1, which cannot be applied</source>
+        <translation>%1, was sich nicht anwenden lässt</translation>
+    </message>
+    <message>
+        <source>The run ended before it finished that. Apply again.</source>
+        <translation>Der Lauf endete, bevor das erledigt war. Wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>shared folder</source>
+        <translation>gemeinsamer Ordner</translation>
+    </message>
+    <message>
+        <source>bucket</source>
+        <translation>Bucket</translation>
+    </message>
+    <message>
+        <source>%1 GiB volume</source>
+        <translation>Volume mit %1 GiB</translation>
+    </message>
+    <message>
+        <source>restored from %1</source>
+        <translation>wiederhergestellt aus %1</translation>
+    </message>
+    <message>
+        <source>with backups</source>
+        <translation>mit Sicherungen</translation>
+    </message>
+    <message>
+        <source>image %1</source>
+        <translation>Image %1</translation>
+    </message>
+    <message>
+        <source>internet access</source>
+        <translation>Internetzugang</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>mounts %1</source>
+        <translation>bindet %1 ein</translation>
+    </message>
+    <message>
+        <source>%1 is stopped, and must run to unmount.</source>
+        <translation>%1 ist gestoppt und muss zum Aushängen laufen.</translation>
+    </message>
+    <message>
+        <source>This run did not include that.</source>
+        <translation>Dieser Lauf hat das nicht umfasst.</translation>
+    </message>
+    <message>
+        <source>The instance has not confirmed that. Check it, and apply again.</source>
+        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie sie, und wenden Sie erneut an.</translation>
+    </message>
+    <message>
+        <source>The applied state does not have that. Apply again; if it stays, upgrade the project&apos;s modules.</source>
+        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; wenn es dabei bleibt, aktualisieren Sie die Module des Projekts.</translation>
+    </message>
+    <message>
+        <source>%1 will get what it lacks.</source>
+        <translation>%1 erhält, was noch fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 exists and is billed, but its launch did not finish. An apply launches it again.</source>
+        <translation>%1 existiert und wird berechnet, aber der Start wurde nicht abgeschlossen. Beim Anwenden wird die Instanz erneut gestartet.</translation>
+    </message>
+    <message>
+        <source>open to the project&apos;s instances on %1</source>
+        <translation>für die Instanzen des Projekts offen auf %1</translation>
+    </message>
+    <message>
+        <source>That waits, because the run was blocked.</source>
+        <translation>Das wartet, weil der Lauf blockiert wurde.</translation>
+    </message>
+    <message>
+        <source>It stays off until that is complete, which can take hours. `final_snapshot: false` avoids the wait.</source>
+        <translation>Sie bleibt aus, bis er fertig ist, was Stunden dauern kann. `final_snapshot: false` vermeidet das Warten.</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>schedule %1</source>
+        <translation>Zeitplan %1</translation>
+    </message>
+    <message>
+        <source>stops when idle for %1</source>
+        <translation>stoppt nach %1 Leerlauf</translation>
+    </message>
+    <message>
+        <source>Until you apply, access to %1 is not yet revoked for %2.</source>
+        <translation>Bis zum Anwenden ist der Zugang zu %1 für %2 noch nicht entzogen.</translation>
+    </message>
+    <message>
+        <source>To finish, start it and apply.</source>
+        <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>%1 is blocked.</source>
+        <translation>%1 ist blockiert.</translation>
+    </message>
+    <message>
+        <source>everyone on the internet</source>
+        <translation>alle im Internet</translation>
+    </message>
+    <message>
+        <source>SSH open to %1 at a fixed address</source>
+        <translation>SSH für %1 unter einer festen Adresse offen</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2.</source>
+        <translation>Die Instanz &apos;%1&apos; ist bereits gestartet, daher können sich diese Einstellungen nicht ändern: %2.</translation>
+    </message>
+    <message>
+        <source>Undo the edit, or replace the instance with `%1`</source>
+        <translation>Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz mit `%1`</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::CommonChanges</name>
+    <message>
+        <source>On %1: %2</source>
+        <translation>Auf %1: %2</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugang</translation>
+    </message>
+    <message>
+        <source>Ports</source>
+        <translation>Ports</translation>
+    </message>
+    <message>
+        <source>Tags</source>
+        <translation>Tags</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>access</source>
+        <translation>Zugriff</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::HistoryText</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>erfolgreich</translation>
+    </message>
+    <message>
+        <source>generated</source>
+        <translation>erzeugt</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>geplant</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>angewendet</translation>
+    </message>
+    <message>
+        <source>declined</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>blockiert</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>gestoppt</translation>
+    </message>
+    <message>
+        <source>did not succeed</source>
+        <translation>nicht erfolgreich</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>shared resources</source>
+        <translation>gemeinsame Ressourcen</translation>
+    </message>
+    <message>
+        <source>the account</source>
+        <translation>das Konto</translation>
+    </message>
+    <message>
+        <source>%1, not finished</source>
+        <translation>%1, nicht abgeschlossen</translation>
+    </message>
+    <message>
+        <source>CI (%1)</source>
+        <translation>CI (%1)</translation>
+    </message>
+    <message>
+        <source>When</source>
+        <translation>Wann</translation>
+    </message>
+    <message>
+        <source>Who</source>
+        <translation>Wer</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Root module</source>
+        <translation>Root-Modul</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>Committen</translation>
+    </message>
+    <message>
+        <source>Configuration</source>
+        <translation>Konfiguration</translation>
+    </message>
+    <message>
+        <source>Allow rules</source>
+        <translation>Erlaubnisregeln</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Lauf</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>nicht committet</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::HomeLocations</name>
+    <message>
+        <source>Their files are kept.</source>
+        <translation>Ihre Dateien bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>the root volume of %1</source>
+        <translation>dem Root-Volume von %1</translation>
+    </message>
+    <message>
+        <source>the root volumes of %1</source>
+        <translation>den Root-Volumes von %1</translation>
+    </message>
+    <message>
+        <source>the storage %1</source>
+        <translation>dem Speicher %1</translation>
+    </message>
+    <message>
+        <source>the storages %1</source>
+        <translation>den Speichern %1</translation>
+    </message>
+    <message>
+        <source>They have home directories on %1, which a pending change deletes or replaces. First copy what they need.</source>
+        <translation>Sie haben Home-Verzeichnisse auf %1, und eine ausstehende Änderung löscht oder ersetzt diese. Kopieren Sie zuerst, was sie brauchen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the root volume of %1, until you replace or delete that instance.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Root-Volume von %1, bis Sie diese Instanz ersetzen oder löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the root volumes of %1, until you replace or delete those instances.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Root-Volumes von %1, bis Sie diese Instanzen ersetzen oder löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storage %1, until you delete it or its instance.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie ihn oder seine Instanz löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storages %1, until you delete those storages or their instances.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher oder ihre Instanzen löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storage %1, until you delete that storage.</source>
+        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie diesen Speicher löschen.</translation>
+    </message>
+    <message>
+        <source>Their files stay in /home on the storages %1, until you delete those storages.</source>
+        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher löschen.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::ItemComparison</name>
+    <message>
+        <source>AWS cannot change that, and the gate blocks creating the storage again empty. Undo the edit, or declare a new storage and copy the data.</source>
+        <translation>AWS kann das nicht ändern, und das Gate verhindert, dass der Speicher leer neu angelegt wird. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
+    </message>
+    <message>
+        <source>Without `%1`, AWS keeps the value that it has. Write the value that you want.</source>
+        <translation>Ohne `%1` behält AWS den bisherigen Wert. Tragen Sie den gewünschten Wert ein.</translation>
+    </message>
+    <message>
+        <source>That takes a new instance. Undo the edit, or replace the instance.</source>
+        <translation>Dafür ist eine neue Instanz nötig. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>To leave it where it is, write `availability_zone: %1` in its entry. Moving an instance takes its volumes along.</source>
+        <translation>Um die Zone beizubehalten, schreiben Sie `availability_zone: %1` in den Eintrag. Beim Verschieben nimmt eine Instanz ihre Volumes mit.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::LaunchComparison</name>
+    <message>
+        <source>An instance keeps its AMI until you upgrade its image.</source>
+        <translation>Eine Instanz behält ihr AMI, bis Sie ihr Image aktualisieren.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::ProjectComparison</name>
+    <message>
+        <source>A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.</source>
+        <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
+    </message>
+    <message>
+        <source>If you renamed it, add `moved_from: [%1]` to the new entry.</source>
+        <translation>Ergänzen Sie bei einer Umbenennung `moved_from: [%1]` im neuen Eintrag.</translation>
+    </message>
+    <message>
+        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or replace the instance.</source>
+        <translation>Das Anwenden tut dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder ersetzen Sie die Instanz.</translation>
+    </message>
+    <message>
+        <source>Confirm its deletion, or bring its entry back.</source>
+        <translation>Bestätigen Sie das Löschen, oder holen Sie den Eintrag zurück.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::pending::RowText</name>
+    <message>
+        <source>Not in effect</source>
+        <translation>Nicht wirksam</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Verschieben</translation>
+    </message>
+    <message>
+        <source>Archive</source>
+        <translation>Archivieren</translation>
+    </message>
+    <message>
+        <source>Stop managing</source>
+        <translation>Nicht mehr verwalten</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Grow</source>
+        <translation>Vergrößern</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Ändern</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>Erstellen</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a verb and its objects</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1. The volume cannot shrink again.</source>
+        <translation>%1. Das Volume lässt sich nicht wieder verkleinern.</translation>
+    </message>
+    <message>
+        <source>%1, which gives every user root access, and lets containers use the instance&apos;s role</source>
+        <translation>%1, wodurch alle Benutzer Root-Zugriff erhalten und Container die Rolle der Instanz nutzen können</translation>
+    </message>
+    <message>
+        <source>%1, which ends the sessions of users without sudo</source>
+        <translation>%1, wodurch die Sitzungen der Benutzer ohne sudo enden</translation>
+    </message>
+    <message>
+        <source>stops at %1</source>
+        <translation>stoppt um %1</translation>
+    </message>
+    <message>
+        <source>starts at %1</source>
+        <translation>startet um %1</translation>
+    </message>
+    <message>
+        <source>It stays in AWS, and is still billed.</source>
+        <translation>Die Ressource bleibt in AWS und wird weiter berechnet.</translation>
+    </message>
+    <message>
+        <source>It is deployed, but no longer declared.</source>
+        <translation>Die Ressource ist bereitgestellt, aber nicht mehr deklariert.</translation>
+    </message>
+    <message>
+        <source>Its root volume is deleted after a snapshot.</source>
+        <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>The files on its root volume are lost.</source>
+        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
+    </message>
+    <message>
+        <source>It is terminated before the new one is launched, which will be running. Its storages are kept.</source>
+        <translation>Sie wird beendet, bevor die neue gestartet wird, die danach läuft. Ihre Speicher bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Its data moves with it.</source>
+        <translation>Die Daten ziehen mit um.</translation>
+    </message>
+    <message>
+        <source>Its data goes back to %1.</source>
+        <translation>Die Daten werden auf %1 zurückgesetzt.</translation>
+    </message>
+    <message>
+        <source>A new snapshot keeps the current data.</source>
+        <translation>Ein neuer Snapshot bewahrt die aktuellen Daten.</translation>
+    </message>
+    <message>
+        <source>This ends any programs that use it.</source>
+        <translation>Das beendet alle Programme, die den Speicher nutzen.</translation>
+    </message>
+    <message>
+        <source>This ends the programs that use it on %1.</source>
+        <translation>Das beendet die Programme, die den Speicher auf %1 nutzen.</translation>
+    </message>
+    <message>
+        <source>Its volume is deleted after a snapshot.</source>
+        <translation>Das Volume wird nach einem Snapshot gelöscht.</translation>
+    </message>
+    <message>
+        <source>Its data is lost.</source>
+        <translation>Die Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Prepare</source>
+        <translation>Vorbereiten</translation>
+    </message>
+    <message>
+        <source>closes port %1 where the project does not open it</source>
+        <translation>schließt Port %1, soweit das Projekt ihn nicht öffnet</translation>
+    </message>
+    <message>
+        <source>It exists and is billed, but its launch did not finish.</source>
+        <translation>Sie existiert und wird berechnet, aber ihr Start wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>%1, which gives the project&apos;s other instances wider access to it</source>
+        <translation>%1, was den anderen Instanzen des Projekts mehr Zugriff darauf gibt</translation>
+    </message>
+    <message>
+        <source>It is unavailable until that is complete, which can take hours.</source>
+        <translation>Bis er fertig ist, steht der Speicher nicht zur Verfügung. Das kann Stunden dauern.</translation>
+    </message>
+    <message>
+        <source>It keeps its fixed address but gets a new host key, so its users need the SSH instructions again.</source>
+        <translation>Sie behält ihre feste Adresse, erhält aber einen neuen Hostschlüssel. Ihre Benutzer brauchen die SSH-Anleitung daher erneut.</translation>
+    </message>
+    <message>
+        <source>%1, which closes SSH to the internet and gives up its fixed address for good</source>
+        <translation>%1; das schließt SSH zum Internet und gibt die feste Adresse endgültig auf</translation>
+    </message>
+    <message>
+        <source>those addresses</source>
+        <translation>diese Adressen</translation>
+    </message>
+    <message>
+        <source>%1, which opens SSH to %2 at a new fixed address</source>
+        <translation>%1; das öffnet SSH für %2 unter einer neuen festen Adresse</translation>
+    </message>
+    <message>
+        <source>%1, which opens SSH to %2</source>
+        <translation>%1; das öffnet SSH für %2</translation>
+    </message>
+    <message>
+        <source>Launch, verify, remove</source>
+        <translation>Starten, prüfen, entfernen</translation>
+    </message>
+    <message>
+        <source>Verify, remove</source>
+        <translation>Prüfen, entfernen</translation>
+    </message>
+    <message>
+        <source>It is ephemeral, so it is billed only for the minutes that it runs.</source>
+        <translation>Sie ist kurzlebig und wird daher nur für die Minuten berechnet, die sie läuft.</translation>
+    </message>
+    <message>
+        <source>It is ephemeral, but an earlier run did not remove it. It is billed until it is removed.</source>
+        <translation>Sie ist kurzlebig, aber ein früherer Lauf hat sie nicht entfernt. Sie wird berechnet, bis sie entfernt ist.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::ListColumns</name>
+    <message>
+        <source>Choose with --column %1=COLUMN, where COLUMN is a title or a number.</source>
+        <translation>Wählen Sie mit --column %1=COLUMN, wobei COLUMN ein Titel oder eine Nummer ist.</translation>
+    </message>
+    <message>
+        <source>Choose the column for “%1”.</source>
+        <translation>Wählen Sie die Spalte für „%1“.</translation>
+    </message>
+    <message>
+        <source>The list has no column “%1”. Its columns are %2.</source>
+        <translation>Die Liste hat keine Spalte „%1“. Ihre Spalten sind %2.</translation>
+    </message>
+    <message>
+        <source>Several columns have the title “%1”. Give the number of one.</source>
+        <translation>Mehrere Spalten haben den Titel „%1“. Geben Sie die Nummer einer Spalte an.</translation>
+    </message>
+    <message>
+        <source>Several columns have SSH keys: %1.</source>
+        <translation>Mehrere Spalten enthalten SSH-Schlüssel: %1.</translation>
+    </message>
+    <message>
+        <source>Several columns could have the accounts on %1: %2.</source>
+        <translation>Mehrere Spalten könnten die Konten bei %1 enthalten: %2.</translation>
+    </message>
+    <message>
+        <source>Several columns could have the login names: %1.</source>
+        <translation>Mehrere Spalten könnten die Anmeldenamen enthalten: %1.</translation>
+    </message>
+    <message>
+        <source>No column has login names, email addresses or accounts.</source>
+        <translation>Keine Spalte enthält Anmeldenamen, E-Mail-Adressen oder Konten.</translation>
+    </message>
+    <message>
+        <source>Write ROLE=COLUMN, as in login=2. The roles are %1.</source>
+        <translation>Schreiben Sie ROLE=COLUMN, etwa login=2. Die Rollen sind %1.</translation>
+    </message>
+    <message>
+        <source>Only the keys can come from several columns.</source>
+        <translation>Nur die Schlüssel können aus mehreren Spalten kommen.</translation>
+    </message>
+    <message>
+        <source>Login name</source>
+        <translation>Anmeldename</translation>
+    </message>
+    <message>
+        <source>SSH key</source>
+        <translation>SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Administrator</source>
+        <translation>Administrator</translation>
+    </message>
+    <message>
+        <source>First name</source>
+        <translation>Vorname</translation>
+    </message>
+    <message>
+        <source>Last name</source>
+        <translation>Nachname</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>%1 from the account</source>
+        <translation>%1 aus dem Konto</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 aus %2</translation>
+    </message>
+    <message>
+        <source>no keys or accounts</source>
+        <translation>keine Schlüssel oder Konten</translation>
+    </message>
+    <message>
+        <source>Columns: %1.</source>
+        <translation>Spalten: %1.</translation>
+    </message>
+    <message>
+        <source>These columns are not used: %1.</source>
+        <translation>Diese Spalten werden nicht verwendet: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::UserAddition</name>
+    <message>
+        <source>Row %1 has the same login name. Remove one of them.</source>
+        <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
+    </message>
+    <message>
+        <source>%1 is in the project already, and stays as it is.</source>
+        <translation>%1 ist bereits im Projekt und bleibt unverändert.</translation>
+    </message>
+    <message>
+        <source>The project has a user %1 with other keys or rights. Edit that entry, or choose another login name.</source>
+        <translation>Das Projekt hat einen Benutzer %1 mit anderen Schlüsseln oder Rechten. Bearbeiten Sie diesen Eintrag, oder wählen Sie einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 has no SSH key, and cannot log in until you add one.</source>
+        <translation>%1 hat keinen SSH-Schlüssel und kann sich erst anmelden, wenn Sie einen hinzufügen.</translation>
+    </message>
+    <message>
+        <source>%1 (administrator)</source>
+        <translation>%1 (Administrator)</translation>
+    </message>
+    <message>
+        <source>There is no group named %1.</source>
+        <translation>Es gibt keine Gruppe namens %1.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be brought back, because it is not among the people to add.</source>
+        <translation>%1 kann nicht zurückgeholt werden, weil der Name nicht unter den hinzuzufügenden Personen ist.</translation>
+    </message>
+    <message>
+        <source>This row is skipped. A removed user had this login name with other keys, and this person would get their files. For a new person, choose another login name.</source>
+        <translation>Diese Zeile wird übersprungen. Ein entfernter Benutzer hatte diesen Anmeldenamen mit anderen Schlüsseln, und diese Person bekäme seine Dateien. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>For the same person, add --restore-access %1.</source>
+        <translation>Für dieselbe Person ergänzen Sie --restore-access %1.</translation>
+    </message>
+    <message>
+        <source>For the same person, enter the name under “Bring back”.</source>
+        <translation>Für dieselbe Person tragen Sie den Namen unter „Zurückholen“ ein.</translation>
+    </message>
+    <message>
+        <source>This row has a key that was removed from the project. It stays removed.</source>
+        <translation>Diese Zeile enthält einen Schlüssel, der aus dem Projekt entfernt wurde. Er bleibt entfernt.</translation>
+    </message>
+    <message>
+        <source>%1 exists and has other keys, which keep working. For a new person, choose another login name.</source>
+        <translation>%1 ist vorhanden und hat andere Schlüssel, die weiter gelten. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 is in the project already, as %2.</source>
+        <translation>%1 ist bereits im Projekt, als %2.</translation>
+    </message>
+    <message>
+        <source>%1 (with a key of %2)</source>
+        <translation>%1 (mit einem Schlüssel von %2)</translation>
+    </message>
+    <message>
+        <source>%1 was removed, and comes back with the same files.</source>
+        <translation>%1 wurde entfernt und kommt mit denselben Dateien zurück.</translation>
+    </message>
+    <message>
+        <source>A removed user had the login name %1, and no key shows that this is the same person. They would get that user&apos;s files. For a new person, choose another login name.</source>
+        <translation>Ein entfernter Benutzer hatte den Anmeldenamen %1, und kein Schlüssel zeigt, dass dies dieselbe Person ist. Sie bekäme die Dateien dieses Benutzers. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>%1 gets the files of the removed user of that name.</source>
+        <translation>%1 bekommt die Dateien des entfernten Benutzers mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>The next apply asks you to confirm this.</source>
+        <translation>Beim nächsten Anwenden müssen Sie das bestätigen.</translation>
+    </message>
+    <message>
+        <source>These people were removed from the project, and are skipped: %1.</source>
+        <translation>Diese Personen wurden aus dem Projekt entfernt und werden übersprungen: %1.</translation>
+    </message>
+    <message>
+        <source>To bring one back, add --restore-access NAME.</source>
+        <translation>Um jemanden zurückzuholen, ergänzen Sie --restore-access NAME.</translation>
+    </message>
+    <message>
+        <source>To bring one back, enter the name under “Bring back”.</source>
+        <translation>Um jemanden zurückzuholen, tragen Sie den Namen unter „Zurückholen“ ein.</translation>
+    </message>
+    <message>
+        <source>The project would have %1 users, which is more than the tags of an instance can list. They hold about 260. Give each instance its own `users`, or add fewer people.</source>
+        <translation>Das Projekt hätte %1 Benutzer, mehr als die Tags einer Instanz aufzählen können. Sie fassen etwa 260. Geben Sie jeder Instanz eigene `users`, oder fügen Sie weniger Personen hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 people on the list are in the project already, and stay as they are.</source>
+        <translation>%1 Personen auf der Liste sind bereits im Projekt und bleiben unverändert.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::UserList</name>
+    <message>
+        <source>Write yes or no in the column for administrators.</source>
+        <translation>Schreiben Sie in die Spalte für Administratoren ja oder nein.</translation>
+    </message>
+    <message>
+        <source>The row has more cells than the header. Put quotation marks around a cell that contains the separator.</source>
+        <translation>Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie eine Zelle, die das Trennzeichen enthält, in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>After the login name, write an SSH public key, github:NAME, gitlab:NAME or admin. Other columns need a header row.</source>
+        <translation>Schreiben Sie nach dem Anmeldenamen einen öffentlichen SSH-Schlüssel, github:NAME, gitlab:NAME oder admin. Andere Spalten brauchen eine Kopfzeile.</translation>
+    </message>
+    <message>
+        <source>Row %1 (%2): %3</source>
+        <translation>Zeile %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Row %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>A list can have %1 people and 1 MiB at most. Split it.</source>
+        <translation>Eine Liste kann höchstens %1 Personen und 1 MiB umfassen. Teilen Sie sie auf.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a private key, which must stay secret. Use the file that ends in .pub.</source>
+        <translation>Zeile %1 enthält einen privaten Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei, die auf .pub endet.</translation>
+    </message>
+    <message>
+        <source>The login name is missing.</source>
+        <translation>Der Anmeldename fehlt.</translation>
+    </message>
+    <message>
+        <source>A login name begins with a letter, and has up to 32 letters, digits, dots, hyphens and underscores, without accents.</source>
+        <translation>Ein Anmeldename beginnt mit einem Buchstaben und hat bis zu 32 Buchstaben, Ziffern, Punkte, Bindestriche und Unterstriche, ohne Umlaute und Akzente.</translation>
+    </message>
+    <message>
+        <source>The cell in %1 holds a key or a part of another row. Look for a stray quotation mark or a missing cell.</source>
+        <translation>Die Zelle in %1 enthält einen Schlüssel oder einen Teil einer anderen Zeile. Suchen Sie nach einem überzähligen Anführungszeichen oder einer fehlenden Zelle.</translation>
+    </message>
+    <message>
+        <source>The cell in %1 is “%2”.</source>
+        <translation>Die Zelle in %1 lautet „%2“.</translation>
+    </message>
+    <message>
+        <source>After a key, “admin” is only the key&apos;s comment. For an administrator, write it before the key.</source>
+        <translation>Nach einem Schlüssel ist „admin“ nur dessen Kommentar. Für einen Administrator schreiben Sie es vor den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>These rows are not read as people: %1.</source>
+        <translation>Diese Zeilen werden nicht als Personen gelesen: %1.</translation>
+    </message>
+    <message>
+        <source>A list can have %1 columns at most. Delete those that are not needed.</source>
+        <translation>Eine Liste kann höchstens %1 Spalten haben. Löschen Sie die nicht benötigten.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::UserRemoval</name>
+    <message>
+        <source>They keep their access until you run `%1`.</source>
+        <translation>Sie behalten ihren Zugang, bis Sie `%1` ausführen.</translation>
+    </message>
+    <message>
+        <source>The next apply removes their access to %1, and ends their sessions.</source>
+        <translation>Das nächste Anwenden entzieht ihnen den Zugang zu %1 und beendet ihre Sitzungen.</translation>
+    </message>
+    <message>
+        <source>An apply does not end their access to %1, because live updates are off there. Turn them on, or replace each of these instances.</source>
+        <translation>Das Anwenden beendet ihren Zugang zu %1 nicht, weil Live-Aktualisierungen dort ausgeschaltet sind. Schalten Sie sie ein, oder ersetzen Sie jede dieser Instanzen.</translation>
+    </message>
+    <message>
+        <source>According to meta-state, they have no account on a deployed instance.</source>
+        <translation>Laut Meta-State haben sie auf keiner bereitgestellten Instanz ein Konto.</translation>
+    </message>
+    <message>
+        <source>These groups have no members left: %1.</source>
+        <translation>Diese Gruppen haben keine Mitglieder mehr: %1.</translation>
+    </message>
+    <message>
+        <source>No administrator is left, so no user will have sudo.</source>
+        <translation>Es bleibt kein Administrator, daher hat kein Benutzer mehr sudo.</translation>
+    </message>
+    <message>
+        <source>Only administrators keep an account on %1.</source>
+        <translation>Auf %1 behalten nur Administratoren ein Konto.</translation>
     </message>
 </context>
 <context>
@@ -11141,817 +11895,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::pending::AccessText</name>
-    <message>
-        <source>When %1 starts: %2</source>
-        <translation>Beim Start von %1: %2</translation>
-    </message>
-    <message>
-        <source>When %1 start: %2</source>
-        <translation>Beim Start von %1: %2</translation>
-    </message>
-    <message>
-        <source>%1 They are %2.</source>
-        <translation>%1 Es sind %2.</translation>
-    </message>
-    <message>
-        <source>%1 people</source>
-        <translation>%1 Personen</translation>
-    </message>
-    <message>
-        <source>%1 loses sudo on %2.</source>
-        <translation>%1 verliert sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 lose sudo on %2.</source>
-        <translation>%1 verlieren sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>A key of %1 stops working on %2.</source>
-        <translation>Ein Schlüssel von %1 gilt auf %2 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>Keys of %1 stop working on %2.</source>
-        <translation>Schlüssel von %1 gelten auf %2 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>%1 becomes %2 on %3, with the same files. Their sessions end.</source>
-        <translation>%1 wird auf %3 zu %2, mit denselben Dateien. Die Sitzungen enden.</translation>
-    </message>
-    <message>
-        <source>%1 gets back the revoked access to %2.</source>
-        <translation>%1 erhält den entzogenen Zugriff auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>%1 get back the revoked access to %2.</source>
-        <translation>%1 erhalten den entzogenen Zugriff auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>%1 gains access to %2.</source>
-        <translation>%1 erhält Zugang zu %2.</translation>
-    </message>
-    <message>
-        <source>%1 gain access to %2.</source>
-        <translation>%1 erhalten Zugang zu %2.</translation>
-    </message>
-    <message>
-        <source>%1 has no SSH key and cannot log in to %2.</source>
-        <translation>%1 hat keinen SSH-Schlüssel und kann sich bei %2 nicht anmelden.</translation>
-    </message>
-    <message>
-        <source>%1 have no SSH key and cannot log in to %2.</source>
-        <translation>%1 haben keinen SSH-Schlüssel und können sich nicht auf %2 anmelden.</translation>
-    </message>
-    <message>
-        <source>%1 gets back the revoked sudo on %2.</source>
-        <translation>%1 erhält die entzogenen sudo-Rechte auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>%1 get back the revoked sudo on %2.</source>
-        <translation>%1 erhalten die entzogenen sudo-Rechte auf %2 zurück.</translation>
-    </message>
-    <message>
-        <source>%1 gains sudo on %2.</source>
-        <translation>%1 erhält sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 gain sudo on %2.</source>
-        <translation>%1 erhalten sudo auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 has root access to %2 through Docker.</source>
-        <translation>%1 hat über Docker Root-Zugriff auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 have root access to %2 through Docker.</source>
-        <translation>%1 haben über Docker Root-Zugriff auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 loses Docker on %2, and their sessions end.</source>
-        <translation>%1 verliert Docker auf %2, und die Sitzungen enden.</translation>
-    </message>
-    <message>
-        <source>%1 lose Docker on %2, and their sessions end.</source>
-        <translation>%1 verlieren Docker auf %2, und die Sitzungen enden.</translation>
-    </message>
-    <message>
-        <source>A revoked key of %1 works again on %2.</source>
-        <translation>Ein widerrufener Schlüssel von %1 funktioniert wieder auf %2.</translation>
-    </message>
-    <message>
-        <source>Revoked keys of %1 work again on %2.</source>
-        <translation>Widerrufene Schlüssel von %1 funktionieren wieder auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 gains a key on %2.</source>
-        <translation>%1 erhält einen Schlüssel auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 gain a key on %2.</source>
-        <translation>%1 erhalten einen Schlüssel auf %2.</translation>
-    </message>
-    <message>
-        <source>%1 loses access to %2, and their sessions end.</source>
-        <translation>%1 verliert den Zugang zu %2, und die Sitzungen enden.</translation>
-    </message>
-    <message>
-        <source>%1 lose access to %2, and their sessions end.</source>
-        <translation>%1 verlieren den Zugang zu %2, und ihre Sitzungen enden.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::AccountText</name>
-    <message>
-        <source>AWS account of %1</source>
-        <translation>AWS-Konto von %1</translation>
-    </message>
-    <message>
-        <source>AWS account</source>
-        <translation>AWS-Konto</translation>
-    </message>
-    <message>
-        <source>adds the bucket %1</source>
-        <translation>fügt den Bucket %1 hinzu</translation>
-    </message>
-    <message>
-        <source>adds the role %1</source>
-        <translation>fügt die Rolle %1 hinzu</translation>
-    </message>
-    <message>
-        <source>no instance needs this project&apos;s endpoints any more</source>
-        <translation>keine Instanz benötigt mehr die Endpunkte dieses Projekts</translation>
-    </message>
-    <message>
-        <source>instances without it need endpoints, unless their subnet has a route to Systems Manager</source>
-        <translation>Instanzen ohne diese Einstellung benötigen Endpunkte, sofern ihr Subnetz keine Route zu Systems Manager hat</translation>
-    </message>
-    <message>
-        <source>every user of the instances gets %1</source>
-        <translation>alle Benutzer der Instanzen erhalten %1</translation>
-    </message>
-    <message>
-        <source>the instances lose %1</source>
-        <translation>die Instanzen verlieren %1</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::ChangeText</name>
-    <message>
-        <source>%1 will be created, empty.</source>
-        <translation>%1 wird leer angelegt.</translation>
-    </message>
-    <message>
-        <source>%1 will be created.</source>
-        <translation>%1 wird erstellt.</translation>
-    </message>
-    <message>
-        <source>%1 will be replaced. Its root volume is deleted after a snapshot; its storages are kept.</source>
-        <translation>%1 wird ersetzt. Ihr Root-Volume wird nach einem Snapshot gelöscht; ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 will be replaced. Its root volume is lost; its storages are kept.</source>
-        <translation>%1 wird ersetzt. Ihr Root-Volume geht verloren; ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 is deployed, but no longer declared.</source>
-        <translation>%1 ist bereitgestellt, aber nicht mehr deklariert.</translation>
-    </message>
-    <message>
-        <source>%1 will be deleted after a snapshot.</source>
-        <translation>%1 wird nach einem Snapshot gelöscht.</translation>
-    </message>
-    <message>
-        <source>%1 will be deleted, and no copy is made.</source>
-        <translation>%1 wird gelöscht, ohne dass eine Kopie entsteht.</translation>
-    </message>
-    <message>
-        <source>%1 stays in AWS, and will no longer be managed.</source>
-        <translation>%1 bleibt in AWS und wird nicht mehr verwaltet.</translation>
-    </message>
-    <message>
-        <source>Storage %1</source>
-        <translation>Speicher %1</translation>
-    </message>
-    <message>
-        <source>Instance %1</source>
-        <translation>Instanz %1</translation>
-    </message>
-    <message>
-        <source>User %1</source>
-        <translation>Benutzer %1</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 und %2 weitere</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1, which restarts it if it runs</source>
-        <translation>%1, wodurch sie neu startet, falls sie läuft</translation>
-    </message>
-    <message>
-        <source>%1, which lowers its protection</source>
-        <translation>%1, was den Schutz verringert</translation>
-    </message>
-    <message>
-        <source>%1, which deletes its volume after a snapshot</source>
-        <translation>%1, wodurch das Volume nach einem Snapshot gelöscht wird</translation>
-    </message>
-    <message>
-        <source>%1, which deletes data</source>
-        <translation>%1, was Daten löscht</translation>
-    </message>
-    <message>
-        <source>%1, with its data</source>
-        <translation>%1, mit den Daten</translation>
-    </message>
-    <message>
-        <source>unmounts %1, which ends the programs that use it</source>
-        <translation>hängt %1 aus und beendet dafür die Programme, die darauf zugreifen</translation>
-    </message>
-    <message>
-        <source>%1 is stopped.</source>
-        <translation>%1 ist gestoppt.</translation>
-    </message>
-    <message>
-        <source>%1 was stopped at the last apply.</source>
-        <translation>%1 war beim letzten Anwenden gestoppt.</translation>
-    </message>
-    <message>
-        <source>It takes the applied accounts and mounts at its next start.</source>
-        <translation>Sie übernimmt die angewendeten Konten und Einhängepunkte beim nächsten Start.</translation>
-    </message>
-    <message>
-        <source>Starting it changes nothing inside it.</source>
-        <translation>Ein Start allein ändert in ihr nichts.</translation>
-    </message>
-    <message>
-        <source>Changes: %1.</source>
-        <translation>Änderungen: %1.</translation>
-    </message>
-    <message>
-        <source>Not every applied setting is known for %1. A plan compares them with AWS, and an apply records them.</source>
-        <translation>Für %1 ist nicht jede angewendete Einstellung bekannt. Ein Plan vergleicht sie mit AWS, und das Anwenden zeichnet sie auf.</translation>
-    </message>
-    <message>
-        <source>Everything is in effect.</source>
-        <translation>Alles ist wirksam.</translation>
-    </message>
-    <message>
-        <source>Not everything was checked:</source>
-        <translation>Nicht alles wurde geprüft:</translation>
-    </message>
-    <message>
-        <source>Not everything is in effect:</source>
-        <translation>Nicht alles ist wirksam:</translation>
-    </message>
-    <message>
-        <source>The gate blocked that.</source>
-        <translation>Das Gate hat das blockiert.</translation>
-    </message>
-    <message>
-        <source>This run did not apply %1. Run an apply that includes and allows it.</source>
-        <translation>Dieser Lauf hat %1 nicht angewendet. Starten Sie einen Lauf, der es einschließt und erlaubt.</translation>
-    </message>
-    <message>
-        <source>%1 will be rolled back, after a snapshot of its current data.</source>
-        <translation>%1 wird nach einem Snapshot der aktuellen Daten zurückgesetzt.</translation>
-    </message>
-    <message>
-        <source>%1 will move to another zone with its data.</source>
-        <translation>%1 wird mit seinen Daten in eine andere Zone verschoben.</translation>
-    </message>
-    <message>
-        <source>%1, which cannot be applied</source>
-        <translation>%1, was sich nicht anwenden lässt</translation>
-    </message>
-    <message>
-        <source>The run ended before it finished that. Apply again.</source>
-        <translation>Der Lauf endete, bevor das erledigt war. Wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>shared folder</source>
-        <translation>gemeinsamer Ordner</translation>
-    </message>
-    <message>
-        <source>bucket</source>
-        <translation>Bucket</translation>
-    </message>
-    <message>
-        <source>%1 GiB volume</source>
-        <translation>Volume mit %1 GiB</translation>
-    </message>
-    <message>
-        <source>restored from %1</source>
-        <translation>wiederhergestellt aus %1</translation>
-    </message>
-    <message>
-        <source>with backups</source>
-        <translation>mit Sicherungen</translation>
-    </message>
-    <message>
-        <source>image %1</source>
-        <translation>Image %1</translation>
-    </message>
-    <message>
-        <source>internet access</source>
-        <translation>Internetzugang</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message>
-        <source>mounts %1</source>
-        <translation>bindet %1 ein</translation>
-    </message>
-    <message>
-        <source>%1 is stopped, and must run to unmount.</source>
-        <translation>%1 ist gestoppt und muss zum Aushängen laufen.</translation>
-    </message>
-    <message>
-        <source>This run did not include that.</source>
-        <translation>Dieser Lauf hat das nicht umfasst.</translation>
-    </message>
-    <message>
-        <source>The instance has not confirmed that. Check it, and apply again.</source>
-        <translation>Die Instanz hat das nicht bestätigt. Prüfen Sie sie, und wenden Sie erneut an.</translation>
-    </message>
-    <message>
-        <source>The applied state does not have that. Apply again; if it stays, upgrade the project&apos;s modules.</source>
-        <translation>Der angewendete Zustand enthält das nicht. Wenden Sie erneut an; wenn es dabei bleibt, aktualisieren Sie die Module des Projekts.</translation>
-    </message>
-    <message>
-        <source>%1 will get what it lacks.</source>
-        <translation>%1 erhält, was noch fehlt.</translation>
-    </message>
-    <message>
-        <source>%1 exists and is billed, but its launch did not finish. An apply launches it again.</source>
-        <translation>%1 existiert und wird berechnet, aber der Start wurde nicht abgeschlossen. Beim Anwenden wird die Instanz erneut gestartet.</translation>
-    </message>
-    <message>
-        <source>open to the project&apos;s instances on %1</source>
-        <translation>für die Instanzen des Projekts offen auf %1</translation>
-    </message>
-    <message>
-        <source>That waits, because the run was blocked.</source>
-        <translation>Das wartet, weil der Lauf blockiert wurde.</translation>
-    </message>
-    <message>
-        <source>It stays off until that is complete, which can take hours. `final_snapshot: false` avoids the wait.</source>
-        <translation>Sie bleibt aus, bis er fertig ist, was Stunden dauern kann. `final_snapshot: false` vermeidet das Warten.</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 und %2</translation>
-    </message>
-    <message>
-        <source>schedule %1</source>
-        <translation>Zeitplan %1</translation>
-    </message>
-    <message>
-        <source>stops when idle for %1</source>
-        <translation>stoppt nach %1 Leerlauf</translation>
-    </message>
-    <message>
-        <source>Until you apply, access to %1 is not yet revoked for %2.</source>
-        <translation>Bis zum Anwenden ist der Zugang zu %1 für %2 noch nicht entzogen.</translation>
-    </message>
-    <message>
-        <source>To finish, start it and apply.</source>
-        <translation>Starten Sie sie zum Abschließen, und wenden Sie an.</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; is already launched, so these settings cannot change: %2. Undo the edit, or replace the instance with `%3`</source>
-        <translation>Instanz &apos;%1&apos; ist bereits gestartet, daher lassen sich diese Einstellungen nicht ändern: %2. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz mit `%3`</translation>
-    </message>
-    <message>
-        <source>%1 is blocked.</source>
-        <translation>%1 ist blockiert.</translation>
-    </message>
-    <message>
-        <source>everyone on the internet</source>
-        <translation>alle im Internet</translation>
-    </message>
-    <message>
-        <source>SSH open to %1 at a fixed address</source>
-        <translation>SSH für %1 unter einer festen Adresse offen</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::CommonChanges</name>
-    <message>
-        <source>On %1: %2</source>
-        <translation>Auf %1: %2</translation>
-    </message>
-    <message>
-        <source>Access</source>
-        <translation>Zugang</translation>
-    </message>
-    <message>
-        <source>Ports</source>
-        <translation>Ports</translation>
-    </message>
-    <message>
-        <source>Tags</source>
-        <translation>Tags</translation>
-    </message>
-    <message>
-        <source>Settings</source>
-        <translation>Einstellungen</translation>
-    </message>
-    <message>
-        <source>access</source>
-        <translation>Zugriff</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::HistoryText</name>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>succeeded</source>
-        <translation>erfolgreich</translation>
-    </message>
-    <message>
-        <source>generated</source>
-        <translation>erzeugt</translation>
-    </message>
-    <message>
-        <source>planned</source>
-        <translation>geplant</translation>
-    </message>
-    <message>
-        <source>applied</source>
-        <translation>angewendet</translation>
-    </message>
-    <message>
-        <source>declined</source>
-        <translation>abgelehnt</translation>
-    </message>
-    <message>
-        <source>blocked</source>
-        <translation>blockiert</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
-        <source>did not succeed</source>
-        <translation>nicht erfolgreich</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>shared resources</source>
-        <translation>gemeinsame Ressourcen</translation>
-    </message>
-    <message>
-        <source>the account</source>
-        <translation>das Konto</translation>
-    </message>
-    <message>
-        <source>%1, not finished</source>
-        <translation>%1, nicht abgeschlossen</translation>
-    </message>
-    <message>
-        <source>CI (%1)</source>
-        <translation>CI (%1)</translation>
-    </message>
-    <message>
-        <source>When</source>
-        <translation>Wann</translation>
-    </message>
-    <message>
-        <source>Who</source>
-        <translation>Wer</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Root module</source>
-        <translation>Root-Modul</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
-        <source>Commit</source>
-        <translation>Committen</translation>
-    </message>
-    <message>
-        <source>Configuration</source>
-        <translation>Konfiguration</translation>
-    </message>
-    <message>
-        <source>Allow rules</source>
-        <translation>Erlaubnisregeln</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Lauf</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>none</translation>
-    </message>
-    <message>
-        <source>not committed</source>
-        <translation>nicht committet</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::HomeLocations</name>
-    <message>
-        <source>Their files are kept.</source>
-        <translation>Ihre Dateien bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>the root volume of %1</source>
-        <translation>dem Root-Volume von %1</translation>
-    </message>
-    <message>
-        <source>the root volumes of %1</source>
-        <translation>den Root-Volumes von %1</translation>
-    </message>
-    <message>
-        <source>the storage %1</source>
-        <translation>dem Speicher %1</translation>
-    </message>
-    <message>
-        <source>the storages %1</source>
-        <translation>den Speichern %1</translation>
-    </message>
-    <message>
-        <source>They have home directories on %1, which a pending change deletes or replaces. First copy what they need.</source>
-        <translation>Sie haben Home-Verzeichnisse auf %1, und eine ausstehende Änderung löscht oder ersetzt diese. Kopieren Sie zuerst, was sie brauchen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the root volume of %1, until you replace or delete that instance.</source>
-        <translation>Ihre Dateien bleiben in /home auf dem Root-Volume von %1, bis Sie diese Instanz ersetzen oder löschen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the root volumes of %1, until you replace or delete those instances.</source>
-        <translation>Ihre Dateien bleiben in /home auf den Root-Volumes von %1, bis Sie diese Instanzen ersetzen oder löschen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the storage %1, until you delete it or its instance.</source>
-        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie ihn oder seine Instanz löschen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the storages %1, until you delete those storages or their instances.</source>
-        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher oder ihre Instanzen löschen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the storage %1, until you delete that storage.</source>
-        <translation>Ihre Dateien bleiben in /home auf dem Speicher %1, bis Sie diesen Speicher löschen.</translation>
-    </message>
-    <message>
-        <source>Their files stay in /home on the storages %1, until you delete those storages.</source>
-        <translation>Ihre Dateien bleiben in /home auf den Speichern %1, bis Sie diese Speicher löschen.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::ItemComparison</name>
-    <message>
-        <source>AWS cannot change that, and the gate blocks creating the storage again empty. Undo the edit, or declare a new storage and copy the data.</source>
-        <translation>AWS kann das nicht ändern, und das Gate verhindert, dass der Speicher leer neu angelegt wird. Nehmen Sie die Änderung zurück, oder deklarieren Sie einen neuen Speicher und kopieren Sie die Daten.</translation>
-    </message>
-    <message>
-        <source>Without `%1`, AWS keeps the value that it has. Write the value that you want.</source>
-        <translation>Ohne `%1` behält AWS den bisherigen Wert. Tragen Sie den gewünschten Wert ein.</translation>
-    </message>
-    <message>
-        <source>That takes a new instance. Undo the edit, or replace the instance.</source>
-        <translation>Dafür ist eine neue Instanz nötig. Machen Sie die Änderung rückgängig, oder ersetzen Sie die Instanz.</translation>
-    </message>
-    <message>
-        <source>To leave it where it is, write `availability_zone: %1` in its entry. Moving an instance takes its volumes along.</source>
-        <translation>Um die Zone beizubehalten, schreiben Sie `availability_zone: %1` in den Eintrag. Beim Verschieben nimmt eine Instanz ihre Volumes mit.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::LaunchComparison</name>
-    <message>
-        <source>An instance keeps its AMI until you upgrade its image.</source>
-        <translation>Eine Instanz behält ihr AMI, bis Sie ihr Image aktualisieren.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::ProjectComparison</name>
-    <message>
-        <source>A file system keeps its first name in AWS, unless you write `tags: {Name: %1}`.</source>
-        <translation>Ein Dateisystem behält in AWS seinen ersten Namen, außer Sie schreiben `tags: {Name: %1}`.</translation>
-    </message>
-    <message>
-        <source>If you renamed it, add `moved_from: [%1]` to the new entry.</source>
-        <translation>Ergänzen Sie bei einer Umbenennung `moved_from: [%1]` im neuen Eintrag.</translation>
-    </message>
-    <message>
-        <source>An apply does this only with `config.live_updates: true` and `session_mechanism: ssm`. Set them, or replace the instance.</source>
-        <translation>Das Anwenden tut dies nur mit `config.live_updates: true` und `session_mechanism: ssm`. Setzen Sie beides, oder ersetzen Sie die Instanz.</translation>
-    </message>
-    <message>
-        <source>Confirm its deletion, or bring its entry back.</source>
-        <translation>Bestätigen Sie das Löschen, oder holen Sie den Eintrag zurück.</translation>
-    </message>
-</context>
-<context>
-    <name>csis::pending::RowText</name>
-    <message>
-        <source>Not in effect</source>
-        <translation>Nicht wirksam</translation>
-    </message>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
-        <source>Roll back</source>
-        <translation>Zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>Verschieben</translation>
-    </message>
-    <message>
-        <source>Archive</source>
-        <translation>Archivieren</translation>
-    </message>
-    <message>
-        <source>Stop managing</source>
-        <translation>Nicht mehr verwalten</translation>
-    </message>
-    <message>
-        <source>Rename</source>
-        <translation>Umbenennen</translation>
-    </message>
-    <message>
-        <source>Grow</source>
-        <translation>Vergrößern</translation>
-    </message>
-    <message>
-        <source>Update</source>
-        <translation>Ändern</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Create</source>
-        <translation>Erstellen</translation>
-    </message>
-    <message>
-        <source>Import</source>
-        <translation>Importieren</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>a verb and its objects</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1. The volume cannot shrink again.</source>
-        <translation>%1. Das Volume lässt sich nicht wieder verkleinern.</translation>
-    </message>
-    <message>
-        <source>%1, which gives every user root access, and lets containers use the instance&apos;s role</source>
-        <translation>%1, wodurch alle Benutzer Root-Zugriff erhalten und Container die Rolle der Instanz nutzen können</translation>
-    </message>
-    <message>
-        <source>%1, which ends the sessions of users without sudo</source>
-        <translation>%1, wodurch die Sitzungen der Benutzer ohne sudo enden</translation>
-    </message>
-    <message>
-        <source>stops at %1</source>
-        <translation>stoppt um %1</translation>
-    </message>
-    <message>
-        <source>starts at %1</source>
-        <translation>startet um %1</translation>
-    </message>
-    <message>
-        <source>It stays in AWS, and is still billed.</source>
-        <translation>Die Ressource bleibt in AWS und wird weiter berechnet.</translation>
-    </message>
-    <message>
-        <source>It is deployed, but no longer declared.</source>
-        <translation>Die Ressource ist bereitgestellt, aber nicht mehr deklariert.</translation>
-    </message>
-    <message>
-        <source>Its root volume is deleted after a snapshot.</source>
-        <translation>Ihr Root-Volume wird nach einem Snapshot gelöscht.</translation>
-    </message>
-    <message>
-        <source>The files on its root volume are lost.</source>
-        <translation>Die Dateien auf ihrem Root-Volume gehen verloren.</translation>
-    </message>
-    <message>
-        <source>It is terminated before the new one is launched, which will be running. Its storages are kept.</source>
-        <translation>Sie wird beendet, bevor die neue gestartet wird, die danach läuft. Ihre Speicher bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>Its data moves with it.</source>
-        <translation>Die Daten ziehen mit um.</translation>
-    </message>
-    <message>
-        <source>Its data goes back to %1.</source>
-        <translation>Die Daten werden auf %1 zurückgesetzt.</translation>
-    </message>
-    <message>
-        <source>A new snapshot keeps the current data.</source>
-        <translation>Ein neuer Snapshot bewahrt die aktuellen Daten.</translation>
-    </message>
-    <message>
-        <source>This ends any programs that use it.</source>
-        <translation>Das beendet alle Programme, die den Speicher nutzen.</translation>
-    </message>
-    <message>
-        <source>This ends the programs that use it on %1.</source>
-        <translation>Das beendet die Programme, die den Speicher auf %1 nutzen.</translation>
-    </message>
-    <message>
-        <source>Its volume is deleted after a snapshot.</source>
-        <translation>Das Volume wird nach einem Snapshot gelöscht.</translation>
-    </message>
-    <message>
-        <source>Its data is lost.</source>
-        <translation>Die Daten gehen verloren.</translation>
-    </message>
-    <message>
-        <source>Prepare</source>
-        <translation>Vorbereiten</translation>
-    </message>
-    <message>
-        <source>closes port %1 where the project does not open it</source>
-        <translation>schließt Port %1, soweit das Projekt ihn nicht öffnet</translation>
-    </message>
-    <message>
-        <source>It exists and is billed, but its launch did not finish.</source>
-        <translation>Sie existiert und wird berechnet, aber ihr Start wurde nicht abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>%1, which gives the project&apos;s other instances wider access to it</source>
-        <translation>%1, was den anderen Instanzen des Projekts mehr Zugriff darauf gibt</translation>
-    </message>
-    <message>
-        <source>It is unavailable until that is complete, which can take hours.</source>
-        <translation>Bis er fertig ist, steht der Speicher nicht zur Verfügung. Das kann Stunden dauern.</translation>
-    </message>
-    <message>
-        <source>It keeps its fixed address but gets a new host key, so its users need the SSH instructions again.</source>
-        <translation>Sie behält ihre feste Adresse, erhält aber einen neuen Hostschlüssel. Ihre Benutzer brauchen die SSH-Anleitung daher erneut.</translation>
-    </message>
-    <message>
-        <source>%1, which closes SSH to the internet and gives up its fixed address for good</source>
-        <translation>%1; das schließt SSH zum Internet und gibt die feste Adresse endgültig auf</translation>
-    </message>
-    <message>
-        <source>those addresses</source>
-        <translation>diese Adressen</translation>
-    </message>
-    <message>
-        <source>%1, which opens SSH to %2 at a new fixed address</source>
-        <translation>%1; das öffnet SSH für %2 unter einer neuen festen Adresse</translation>
-    </message>
-    <message>
-        <source>%1, which opens SSH to %2</source>
-        <translation>%1; das öffnet SSH für %2</translation>
-    </message>
-    <message>
-        <source>Launch, verify, remove</source>
-        <translation>Starten, prüfen, entfernen</translation>
-    </message>
-    <message>
-        <source>Verify, remove</source>
-        <translation>Prüfen, entfernen</translation>
-    </message>
-    <message>
-        <source>It is ephemeral, so it is billed only for the minutes that it runs.</source>
-        <translation>Sie ist kurzlebig und wird daher nur für die Minuten berechnet, die sie läuft.</translation>
-    </message>
-    <message>
-        <source>It is ephemeral, but an earlier run did not remove it. It is billed until it is removed.</source>
-        <translation>Sie ist kurzlebig, aber ein früherer Lauf hat sie nicht entfernt. Sie wird berechnet, bis sie entfernt ist.</translation>
-    </message>
-</context>
-<context>
     <name>csis::rules</name>
     <message>
         <source>%1 stopped: %2</source>
@@ -12361,10 +12304,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Alias-Vorrat aliases.txt: Zeile %1: „%2“ %3</translation>
     </message>
     <message>
-        <source>The alias &apos;%1&apos; is not a valid host name. Use at most 63 letters, digits and hyphens, and no hyphen at either end.</source>
-        <translation>Der Alias „%1“ ist kein gültiger Hostname. Verwenden Sie höchstens 63 Buchstaben, Ziffern und Bindestriche, ohne Bindestrich am Anfang oder Ende.</translation>
-    </message>
-    <message>
         <source>must have 3 to 63 characters</source>
         <translation>muss 3 bis 63 Zeichen haben</translation>
     </message>
@@ -12545,44 +12484,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Die Instanz „%1“ braucht %2 Sicherheitsgruppen, davon eine je Dateisystem, aber AWS erlaubt standardmäßig %3; hängen Sie weniger Dateisysteme an</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos;: %2.</source>
-        <translation>Speicher „%1“: %2.</translation>
-    </message>
-    <message>
-        <source>`lifecycle` has no key %1. It accepts %2</source>
-        <translation>`lifecycle` hat keinen Schlüssel %1. Erlaubt sind %2</translation>
-    </message>
-    <message>
-        <source>`lifecycle.%1` must be one of %2</source>
-        <translation>`lifecycle.%1` muss einer dieser Werte sein: %2</translation>
-    </message>
-    <message>
-        <source>`lifecycle.%1` must be a number above 0</source>
-        <translation>`lifecycle.%1` muss eine Zahl größer als 0 sein</translation>
-    </message>
-    <message>
         <source>`lifecycle.%1` must be greater than `%2`, which is %3</source>
         <translation>`lifecycle.%1` muss größer sein als `%2`, also als %3</translation>
-    </message>
-    <message>
-        <source>`lifecycle` must be a mapping</source>
-        <translation>`lifecycle` muss eine Zuordnung sein</translation>
-    </message>
-    <message>
-        <source>`lifecycle.storage_class` must be one of %1</source>
-        <translation>`lifecycle.storage_class` muss einer dieser Werte sein: %1</translation>
-    </message>
-    <message>
-        <source>`lifecycle` needs `transition_days` or `expire_days`</source>
-        <translation>`lifecycle` braucht `transition_days` oder `expire_days`</translation>
-    </message>
-    <message>
-        <source>The program &apos;%1&apos; was not found. Install it, so that it is on PATH.</source>
-        <translation>Das Programm „%1“ wurde nicht gefunden. Installieren Sie es so, dass es im PATH liegt.</translation>
-    </message>
-    <message>
-        <source>%1 %2 does not meet its requirement %3.</source>
-        <translation>%1 %2 erfüllt die Anforderung %3 nicht.</translation>
     </message>
     <message>
         <source>&apos;%1&apos; and &apos;%2&apos; both claim to be the former &apos;%3&apos;, but only one can get its resource; remove `moved_from` from the copy</source>
@@ -12593,32 +12496,12 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Image „%1“: Die Gruppe „%2“ hat keinen Identitäts-Builder</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; uses image &apos;%2&apos;, which has no group. Add `group` to the image.</source>
-        <translation>Die Instanz „%1“ verwendet das Image „%2“, das keine Gruppe hat. Ergänzen Sie `group` am Image.</translation>
-    </message>
-    <message>
         <source>add `group:` to this image</source>
         <translation>ergänzen Sie `group:` an diesem Image</translation>
     </message>
     <message>
         <source>declared here</source>
         <translation>hier deklariert</translation>
-    </message>
-    <message>
-        <source>Image &apos;%1&apos; belongs to a %2 group, but its base &apos;%3&apos; supports only these identity types: %4 (from %5).</source>
-        <translation>Das Image „%1“ gehört zu einer %2-Gruppe, aber seine Basis „%3“ unterstützt nur diese Identitätstypen: %4 (laut %5).</translation>
-    </message>
-    <message>
-        <source>Instance &apos;%1&apos; attaches %2 storage &apos;%3&apos;, but its base &apos;%4&apos; supports only these storage types: %5 (from %6).</source>
-        <translation>Die Instanz „%1“ hängt den %2-Speicher „%3“ an, aber ihre Basis „%4“ unterstützt nur diese Speichertypen: %5 (laut %6).</translation>
-    </message>
-    <message>
-        <source>OS builder &apos;%1&apos; lists the storage type &apos;%2&apos;, but no builder provides it. Available: %3.</source>
-        <translation>Der OS-Builder „%1“ nennt den Speichertyp „%2“, den kein Builder bereitstellt. Verfügbar: %3.</translation>
-    </message>
-    <message>
-        <source>OS builder &apos;%1&apos; lists the identity type &apos;%2&apos;, but no builder provides it. Available: %3.</source>
-        <translation>Der OS-Builder „%1“ nennt den Identitätstyp „%2“, den kein Builder bereitstellt. Verfügbar: %3.</translation>
     </message>
     <message>
         <source>base image &apos;%1&apos;: admin_user may not be empty (the local admin user is mandatory)</source>
@@ -12631,10 +12514,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>base image &apos;%1&apos;: admin public key rejected: %2</source>
         <translation>Basis-Image „%1“: Der öffentliche Schlüssel des Administrators wurde abgelehnt: %2</translation>
-    </message>
-    <message>
-        <source>base image &apos;%1&apos; on runtime &apos;%2&apos; has NO debug path: no admin public key (config.admin_public_keys / admin_public_keys) and no session mechanism on the runtime (N9 dead end)</source>
-        <translation>Niemand könnte sich am Basis-Image „%1“ auf der Runtime „%2“ anmelden: Es hat keinen öffentlichen Schlüssel (config.admin_public_keys oder admin_public_keys), und die Runtime hat keinen Sitzungsmechanismus</translation>
     </message>
     <message>
         <source>Duplicate OS runtime configuration name found: %1. Global ids must be unique across all builders.</source>
@@ -12831,10 +12710,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>&apos;%1&apos; cannot be a host name, which has up to 59 letters, digits and inner hyphens.</source>
         <translation>&apos;%1&apos; kann kein Hostname sein. Erlaubt sind bis zu 59 Buchstaben, Ziffern und Bindestriche im Inneren.</translation>
-    </message>
-    <message>
-        <source>%1 Write %2.</source>
-        <translation>%1 Schreiben Sie %2.</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is not a zone of %2. Write a name such as %2a or %2b.</source>
@@ -13161,10 +13036,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Die Instanz „%1“ hängt den auf Gruppen beschränkten Speicher „%2“ an, aber ihr Image „%3“ hat keine Gruppe</translation>
     </message>
     <message>
-        <source>Instance &apos;%1&apos; cannot attach storage &apos;%2&apos;, because its group &apos;%3&apos; is not allowed. Allowed: %4. Add it to the storage&apos;s `groups`.</source>
-        <translation>Die Instanz „%1“ kann den Speicher „%2“ nicht anhängen, weil ihre Gruppe „%3“ nicht erlaubt ist. Erlaubt: %4. Ergänzen Sie sie in `groups` des Speichers.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; cannot attach storage &apos;%2&apos;, because its `groups` leave out the project&apos;s users. Remove `groups` from the storage.</source>
         <translation>Die Instanz „%1“ kann den Speicher „%2“ nicht anhängen, weil dessen `groups` die Benutzer des Projekts auslassen. Entfernen Sie `groups` aus dem Speicher.</translation>
     </message>
@@ -13175,18 +13046,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>the image&apos;s group</source>
         <translation>die Gruppe des Images</translation>
-    </message>
-    <message>
-        <source>Storage &apos;%1&apos; can be attached to only one instance, but %2 attach it. Attach it to one of them, or use %3.</source>
-        <translation>Der Speicher „%1“ lässt sich nur an eine Instanz anhängen, aber %2 hängen ihn an. Hängen Sie ihn an eine davon an oder verwenden Sie %3.</translation>
-    </message>
-    <message>
-        <source>an EFS or S3 storage</source>
-        <translation>einen EFS- oder S3-Speicher</translation>
-    </message>
-    <message>
-        <source>a shared type: %1</source>
-        <translation>einen gemeinsam nutzbaren Typ: %1</translation>
     </message>
     <message>
         <source>instance &apos;%1&apos; attaches it</source>
@@ -13233,10 +13092,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Speicher: %1</translation>
     </message>
     <message>
-        <source>Storage &apos;%1&apos; is %2, but it is attached to %3.</source>
-        <translation>Der Speicher „%1“ ist %2, aber an %3 angehängt.</translation>
-    </message>
-    <message>
         <source>Storage &apos;%1&apos; cannot be archived. Only EBS volumes can.</source>
         <translation>Der Speicher „%1“ lässt sich nicht archivieren. Das geht nur mit EBS-Volumes.</translation>
     </message>
@@ -13247,10 +13102,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>storage &apos;%1&apos;: transition %2 -&gt; %3 is not legal</source>
         <translation>„%1“: Der Übergang von %2 zu %3 ist nicht erlaubt</translation>
-    </message>
-    <message>
-        <source>Detach storage &apos;%1&apos; from %2 and apply, before you set its state to %3.</source>
-        <translation>Hängen Sie den Speicher „%1“ von %2 ab und wenden Sie an, bevor Sie seinen Zustand auf %3 setzen.</translation>
     </message>
     <message>
         <source>storage: storage &apos;%1&apos; is recorded %2 but no longer declared, and its record names no storage builder: re-declare it (or record it with `state import`) so the destroy can be planned</source>
@@ -13561,10 +13412,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Der State von &apos;%1&apos; liegt in %2 und enthält %3, aber das Backend ist jetzt %4.</translation>
     </message>
     <message>
-        <source>The project&apos;s state is not where it is now configured, so a plan would create everything again. Migrate the state, unless this is a copy of another project.</source>
-        <translation>Der State des Projekts liegt nicht dort, wo er jetzt konfiguriert ist, daher würde ein Plan alles neu erstellen. Migrieren Sie den State, sofern dies keine Kopie eines anderen Projekts ist.</translation>
-    </message>
-    <message>
         <source>Instance &apos;%1&apos; cannot launch with `ssh_from`, because its baked image accepts the keys in it until the first boot has run. Add the key after the launch.</source>
         <translation>Instanz „%1“ kann nicht mit `ssh_from` starten, weil ihr gebautes Image die darin enthaltenen Schlüssel annimmt, bis der erste Start durchgelaufen ist. Ergänzen Sie `ssh_from` danach.</translation>
     </message>
@@ -13795,6 +13642,142 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>No plan can start, because %1 lacks these modules: %2. Restore them from version control, or correct `module_source_base`.</source>
         <translation>Kein Plan kann beginnen, weil in %1 diese Module fehlen: %2. Stellen Sie sie aus der Versionsverwaltung wieder her oder korrigieren Sie `module_source_base`.</translation>
+    </message>
+    <message>
+        <source>. Use at most 63 letters, digits and hyphens, and no hyphen at either end.</source>
+        <translation>. Verwenden Sie höchstens 63 Buchstaben, Ziffern und Bindestriche, aber keinen Bindestrich am Anfang oder Ende.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos;: %2</source>
+        <translation>Speicher &apos;%1&apos;: %2</translation>
+    </message>
+    <message>
+        <source>unknown lifecycle keys %1 (%2: %3)</source>
+        <translation>`lifecycle` kennt die Schlüssel %1 nicht (%2: %3)</translation>
+    </message>
+    <message>
+        <source>lifecycle.%1 must be one of [%2], got %3</source>
+        <translation>`lifecycle.%1` muss einer der Werte %2 sein, ist aber %3</translation>
+    </message>
+    <message>
+        <source>lifecycle.%1 must be a positive int, got %2</source>
+        <translation>`lifecycle.%1` muss eine ganze Zahl über 0 sein, ist aber %2</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; (%2) declares a data lifecycle, which its builder does not realize (no lifecycle on ebs storages). Remove `lifecycle`.</source>
+        <translation>Der Speicher &apos;%1&apos; (%2) hat `lifecycle`, das nur für EFS und S3 gilt. Entfernen Sie `lifecycle`.</translation>
+    </message>
+    <message>
+        <source>lifecycle must be a map</source>
+        <translation>`lifecycle` muss eine Zuordnung sein</translation>
+    </message>
+    <message>
+        <source>lifecycle.storage_class must be one of %1, got &apos;%2&apos;</source>
+        <translation>`lifecycle.storage_class` muss einer der Werte %1 sein, ist aber &apos;%2&apos;</translation>
+    </message>
+    <message>
+        <source>lifecycle.storage_class needs transition_days</source>
+        <translation>`lifecycle.storage_class` braucht `transition_days`</translation>
+    </message>
+    <message>
+        <source>lifecycle declares neither transition_days nor expire_days</source>
+        <translation>`lifecycle` braucht `transition_days` oder `expire_days`</translation>
+    </message>
+    <message>
+        <source>%1 %2 does not meet its requirement %3</source>
+        <translation>%1 %2 erfüllt die Anforderung %3 nicht</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; uses image &apos;%2&apos; which has no owning group; every instance image belongs to exactly one group. Add `group` to the image.</source>
+        <translation>Die Instanz &apos;%1&apos; verwendet das Image &apos;%2&apos;, das keine Gruppe hat. Fügen Sie dem Image `group` hinzu.</translation>
+    </message>
+    <message>
+        <source>image &apos;%1&apos; (group &apos;%2&apos; -&gt; identity type &apos;%3&apos;) uses an identity type its base &apos;%4&apos; does not declare (declared: %5, via %6); the cycle is broken. Use a base that supports &apos;%3&apos;.</source>
+        <translation>Das Image &apos;%1&apos; gehört zur Gruppe &apos;%2&apos; mit dem Identitätstyp &apos;%3&apos;, aber seine Basis &apos;%4&apos; unterstützt nur %5 (aus %6). Verwenden Sie eine Basis, die &apos;%3&apos; unterstützt.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; (image &apos;%2&apos;) attaches storage &apos;%3&apos; of type &apos;%4&apos; which base &apos;%5&apos; does not declare (declared: %6, via %7); the cycle is broken. Use a base that supports &apos;%4&apos;, or another storage.</source>
+        <translation>Die Instanz &apos;%1&apos; (Image &apos;%2&apos;) bindet den Speicher &apos;%3&apos; vom Typ &apos;%4&apos; ein, aber ihre Basis &apos;%5&apos; unterstützt nur %6 (aus %7). Verwenden Sie eine Basis, die &apos;%4&apos; unterstützt, oder einen anderen Speicher.</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos; declares storage type &apos;%2&apos; but no storage plugin of that type is configured (known: %3). Add a builder of that type, or remove it from the list.</source>
+        <translation>Das Basis-Image &apos;%1&apos; nennt den Speichertyp &apos;%2&apos;, aber kein Builder stellt ihn bereit (verfügbar: %3). Fügen Sie einen solchen Builder hinzu, oder entfernen Sie den Typ aus der Liste.</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos; declares identity type &apos;%2&apos; but no identity plugin of that type is configured (known: %3). Add a builder of that type, or remove it from the list.</source>
+        <translation>Das Basis-Image &apos;%1&apos; nennt den Identitätstyp &apos;%2&apos;, aber kein Builder stellt ihn bereit (verfügbar: %3). Fügen Sie einen solchen Builder hinzu, oder entfernen Sie den Typ aus der Liste.</translation>
+    </message>
+    <message>
+        <source>base image &apos;%1&apos; on runtime &apos;%2&apos; has NO debug path: no admin public key (config.admin_public_keys / admin_public_keys) and no session mechanism on the runtime</source>
+        <translation>Das Basis-Image &apos;%1&apos; hat auf der Runtime &apos;%2&apos; keinen Zugang zur Fehlersuche: weder einen öffentlichen Admin-Schlüssel (config.admin_public_keys / admin_public_keys) noch einen Sitzungsmechanismus der Runtime</translation>
+    </message>
+    <message>
+        <source>is empty</source>
+        <translation>ist leer</translation>
+    </message>
+    <message>
+        <source>is %1 characters, over the 63 a hostname label allows</source>
+        <translation>hat %1 Zeichen, aber ein Hostname darf nur 63 haben</translation>
+    </message>
+    <message>
+        <source>contains %1, which a hostname may not</source>
+        <translation>enthält %1, was ein Hostname nicht darf</translation>
+    </message>
+    <message>
+        <source>starts or ends with a hyphen, which a hostname may not</source>
+        <translation>beginnt oder endet mit einem Bindestrich, was ein Hostname nicht darf</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: canonical hostname &apos;%2&apos; %3 (RFC 1123 label, at most 63 characters of letters, digits and hyphens; it becomes the OS hostname and the OPA canonical name).</source>
+        <translation>Instanz &apos;%1&apos;: Der Hostname &apos;%2&apos; %3. Erlaubt sind höchstens 63 Buchstaben, Ziffern und Bindestriche.</translation>
+    </message>
+    <message>
+        <source>Write %1.</source>
+        <translation>Schreiben Sie %1.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; was launched (run %2) and its launch parameters changed (%3); launch parameters are immutable after launch -- replace the instance%4.%5</source>
+        <translation>Die Instanz &apos;%1&apos; wurde in Lauf %2 gestartet, und ihre Startparameter haben sich geändert (%3). Nach dem Start sind sie unveränderlich; ersetzen Sie daher die Instanz%4.%5</translation>
+    </message>
+    <message>
+        <source> (upgrade instance, or decommission and redeclare)</source>
+        <translation> (mit upgrade instance, oder durch Entfernen und erneutes Deklarieren)</translation>
+    </message>
+    <message>
+        <source>The project&apos;s state is not where it is now configured, so a plan would create everything again.</source>
+        <translation>Der Zustand des Projekts liegt nicht dort, wo er jetzt konfiguriert ist; ein Plan würde daher alles neu erstellen.</translation>
+    </message>
+    <message>
+        <source>workspace &apos;%1&apos; would move its state from %2 to %3 while %4 stand(s) in it: the new location is empty, so the next plan would create everything again and strand the old state.</source>
+        <translation>Der Zustand von &apos;%1&apos; liegt in %2 und enthält %4, aber das Backend ist jetzt %3. Dort ist er leer; der nächste Plan würde daher alles neu erstellen.</translation>
+    </message>
+    <message>
+        <source>Migrate the state, unless this is a copy of another project.</source>
+        <translation>Migrieren Sie den Zustand, sofern dies keine Kopie eines anderen Projekts ist.</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos; (image &apos;%2&apos;, group &apos;%3&apos;) may not attach storage &apos;%4&apos;: allowed groups are %5. Add &apos;%3&apos; to the storage&apos;s `groups`.</source>
+        <translation>Die Instanz &apos;%1&apos; (Image &apos;%2&apos;, Gruppe &apos;%3&apos;) darf den Speicher &apos;%4&apos; nicht einbinden. Erlaubt sind die Gruppen %5. Fügen Sie &apos;%3&apos; zu `groups` des Speichers hinzu.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; (%2) is single-attach but instances %3 all attach it; multi-host storage builders on %4: %5. Attach it to one instance, or use an EFS or S3 storage.</source>
+        <translation>Der Speicher &apos;%1&apos; (%2) kann nur an eine Instanz angehängt werden, aber %3 binden ihn ein. Builder für gemeinsame Speicher auf %4: %5. Hängen Sie ihn an eine Instanz an, oder verwenden Sie EFS oder S3.</translation>
+    </message>
+    <message>
+        <source>Storage &apos;%1&apos; can be attached to only one instance, but %2 attach it. Attach it to one of them, or use an EFS or S3 storage.</source>
+        <translation>Der Speicher &apos;%1&apos; kann nur an eine Instanz angehängt werden, aber %2 binden ihn ein. Hängen Sie ihn an eine davon an, oder verwenden Sie EFS oder S3.</translation>
+    </message>
+    <message>
+        <source>instances %1 attach storage &apos;%2&apos; which is %3. Detach it, or make it active.</source>
+        <translation>Die Instanzen %1 binden den Speicher &apos;%2&apos; ein, dessen Status %3 ist. Trennen Sie ihn, oder setzen Sie ihn auf active.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; (%2) requests archived, which its builder does not realize (snapshot + restore); only builders that support archiving may. Only EBS volumes can be archived.</source>
+        <translation>Der Speicher &apos;%1&apos; (%2) kann nicht archiviert werden. Das geht nur mit EBS-Volumes.</translation>
+    </message>
+    <message>
+        <source>storage &apos;%1&apos; cannot move %2 -&gt; %3 while attached by %4 (detach in one run, transition in the next)</source>
+        <translation>Der Speicher &apos;%1&apos; kann nicht von %2 zu %3 wechseln, solange %4 ihn einbinden. Trennen Sie ihn in einem Lauf, und ändern Sie den Status im nächsten</translation>
     </message>
 </context>
 <context>
@@ -15718,6 +15701,26 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Shared resources</source>
         <translation>Gemeinsame Ressourcen</translation>
     </message>
+    <message>
+        <source>NOT REVIEWED: %1. Plan again and review that plan.</source>
+        <translation>NOT REVIEWED: %1. Planen Sie erneut, und prüfen Sie diesen Plan.</translation>
+    </message>
+    <message>
+        <source>the plan differs from the reviewed one</source>
+        <translation>Der Plan weicht vom geprüften ab</translation>
+    </message>
+    <message>
+        <source>the reviewed run has no plan for this root module</source>
+        <translation>Der geprüfte Lauf hat keinen Plan für dieses Root-Modul</translation>
+    </message>
+    <message>
+        <source>the configuration or what is deployed has changed since the review</source>
+        <translation>Die Konfiguration oder die bereitgestellten Ressourcen haben sich seit der Prüfung geändert</translation>
+    </message>
+    <message>
+        <source>the plan goes beyond the reviewed changes of %1</source>
+        <translation>Der Plan geht über die geprüften Änderungen von %1 hinaus</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs</name>
@@ -17496,14 +17499,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Der Speicher „%1“ wird aus dem Snapshot %2 wiederhergestellt, der erhalten bleibt.</translation>
     </message>
     <message>
-        <source>NOT REVIEWED: the configuration or what is deployed has changed since the review. Plan again and review that plan.</source>
-        <translation>NOT REVIEWED: Die Konfiguration oder die Bereitstellung hat sich seit der Prüfung geändert. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
-    </message>
-    <message>
-        <source>NOT REVIEWED: the plan goes beyond the reviewed changes of %1. Plan again and review that plan.</source>
-        <translation>NOT REVIEWED: Der Plan geht über die geprüften Änderungen von %1 hinaus. Planen Sie erneut und prüfen Sie diesen Plan.</translation>
-    </message>
-    <message>
         <source>not part of this pass</source>
         <translation>gehört nicht zu diesem Durchgang</translation>
     </message>
@@ -18056,14 +18051,6 @@ Geben Sie yes ein, um alle wiederherzustellen, oder drücken Sie die Eingabetast
         <translation>Der geprüfte Lauf hat keinen Plan für das Konto.</translation>
     </message>
     <message>
-        <source>The input has no answer for the account.</source>
-        <translation>Die Eingabe hat keine Antwort für das Konto.</translation>
-    </message>
-    <message>
-        <source>The change of the account was not approved.</source>
-        <translation>Die Änderung des Kontos wurde nicht freigegeben.</translation>
-    </message>
-    <message>
         <source>To apply only its changes, run `%1`.</source>
         <translation>Um nur seine Änderungen anzuwenden, führen Sie `%1` aus.</translation>
     </message>
@@ -18522,6 +18509,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>To allow its runtime for one run, add --apply-runtime %1.</source>
         <translation>Um seine Runtime für einen Lauf zu erlauben, ergänzen Sie --apply-runtime %1.</translation>
+    </message>
+    <message>
+        <source>%1 holds an unfinished test of version 0.5 or older. To remove what is left of it, run `%2` in that directory.</source>
+        <translation>%1 enthält einen unvollendeten Test der Version 0.5 oder älter. Um seine Reste zu entfernen, führen Sie in diesem Verzeichnis `%2` aus.</translation>
     </message>
 </context>
 <context>
@@ -19042,10 +19033,6 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>%1: `%2` cannot be &apos;%3&apos;. Use one of %4.</source>
         <translation>%1: `%2` darf nicht &apos;%3&apos; sein. Verwenden Sie einen dieser Werte: %4.</translation>
-    </message>
-    <message>
-        <source>%1: `%2` is no longer supported: %3.</source>
-        <translation>%1: `%2` wird nicht mehr unterstützt: %3.</translation>
     </message>
     <message>
         <source>Changes how runs are carried out</source>
@@ -21115,10 +21102,6 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <translation>Diese Datei ist größer als 4 MB, daher wird nur ihr Anfang angezeigt. Teilen Sie sie auf oder bearbeiten Sie sie in einem anderen Programm.</translation>
     </message>
     <message>
-        <source>This file is not valid UTF-8. It is read-only, because saving it would lose characters.</source>
-        <translation>Diese Datei ist kein gültiges UTF-8. Sie ist schreibgeschützt, weil beim Speichern Zeichen verloren gingen.</translation>
-    </message>
-    <message>
         <source>Convert from Latin-1</source>
         <translation>Aus Latin-1 konvertieren</translation>
     </message>
@@ -21129,6 +21112,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>These values are implied by csis.yaml. To edit them, convert the project to separate files.</source>
         <translation>Diese Werte ergeben sich aus csis.yaml. Wandeln Sie das Projekt in einzelne Dateien um, um sie zu ändern.</translation>
+    </message>
+    <message>
+        <source>Until then it is read-only, so that no character is lost.</source>
+        <translation>Bis dahin ist sie schreibgeschützt, damit kein Zeichen verloren geht.</translation>
     </message>
 </context>
 <context>
@@ -25670,10 +25657,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>%1 darf nur Besitz-Tags ändern, dieser Plan tut aber mehr. Wenden Sie die anderen Änderungen zuerst an oder nehmen Sie sie zurück.</translation>
     </message>
     <message>
-        <source>The plan differs from the approved plan:</source>
-        <translation>Der Plan weicht vom genehmigten Plan ab:</translation>
-    </message>
-    <message>
         <source>no resource is tagged as %1</source>
         <translation>keine Ressource ist als %1 markiert</translation>
     </message>
@@ -27449,28 +27432,12 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>Das State-Backend „%1“ ist zweimal mit verschiedenen Konfigurationen deklariert</translation>
     </message>
     <message>
-        <source>Multiple default state backends registered: %1</source>
-        <translation>Mehrere State-Backends sind der Standard: %1</translation>
-    </message>
-    <message>
         <source>the estate name of builder &apos;%1&apos; must start with a letter and have at most %2 characters; set `estate_prefix` on state backend &apos;%3&apos;, in plaintext</source>
         <translation>Der Estate-Name des Builders „%1“ muss mit einem Buchstaben beginnen und darf höchstens %2 Zeichen haben; setzen Sie `estate_prefix` am State-Backend „%3“, im Klartext</translation>
     </message>
     <message>
-        <source>Provider &apos;%1&apos; requested with different sources: %2 (requested by %3)</source>
-        <translation>Der Provider „%1“ wird aus verschiedenen Quellen verlangt: %2 (verlangt von %3)</translation>
-    </message>
-    <message>
         <source>state location collision: workspaces %1 would share the state object %2</source>
         <translation>Die Root-Module %1 würden sich das Zustandsobjekt %2 teilen</translation>
-    </message>
-    <message>
-        <source>A plugin has different sources in %1. Use the same `source` in all of them.</source>
-        <translation>Ein Plugin hat in %1 verschiedene Quellen. Verwenden Sie überall dieselbe `source`.</translation>
-    </message>
-    <message>
-        <source>More than one state backend is the default: %1. Keep `is_default` on one.</source>
-        <translation>Mehr als ein State-Backend ist der Standard: %1. Behalten Sie `is_default` bei einem.</translation>
     </message>
     <message>
         <source>&apos;%1&apos; in the version constraint &apos;%2&apos; cannot be read; use an optional operator (&gt;=, &gt;, &lt;=, &lt;, ~&gt;, = or !=) and a version, such as `~&gt; 5.1`</source>
@@ -27519,6 +27486,14 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>A stopped instance may have started and mounted the storage since it was checked.</source>
         <translation>Eine gestoppte Instanz kann seit der Prüfung gestartet sein und den Speicher eingebunden haben.</translation>
+    </message>
+    <message>
+        <source>Multiple default state backends registered: %1. Keep `is_default` on one.</source>
+        <translation>Mehrere Zustands-Backends sind der Standard: %1. Behalten Sie `is_default` bei einem.</translation>
+    </message>
+    <message>
+        <source>Provider &apos;%1&apos; requested with different sources: %2 (requested by %3). Use the same `source` in all of them.</source>
+        <translation>Der Provider &apos;%1&apos; hat verschiedene Quellen: %2 (angefordert von %3). Verwenden Sie überall dieselbe `source`.</translation>
     </message>
 </context>
 <context>
