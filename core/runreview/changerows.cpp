@@ -385,7 +385,8 @@ void ChangeRows::addUnlisted(ChangeRow &row, const Subject &subject) const
                                                               : ChangeLine::Weight::Irreversible});
         }
     }
-    if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine && row.verb != pending::Verb::Move)
+    if (planned.destroysData && row.weight() == ChangeLine::Weight::Routine &&
+        row.verb != pending::Verb::Move)
         add({tr("This change destroys data."), ChangeLine::Weight::Loss});
 }
 

@@ -198,7 +198,7 @@ struct Review
     /// Shared resources that only follow from `rows`. Only JSON lists them.
     QList<ChangeRow> incidentalRows = {};
     QList<pending::CommonChange> commonChanges = {}; ///< access, and what several rows share
-    QStringList news = {};                          ///< what a second question has that was not approved
+    QStringList news = {};                           ///< what a second question has that was not approved
 
     QStringList commonTexts() const
     {

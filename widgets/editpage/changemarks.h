@@ -18,8 +18,8 @@ public:
     /// Before the first apply everything is new, and nothing is marked.
     static bool isMarkedAsNew(const rules::Verdict &verdict, const pending::Pending &item);
     /// The lines of `text` that a change is marked on: the entries that a list has gained, or else its key.
-    static QList<int> linesOf(const pending::Pending &item, const SettingChange &change, const LineMap &toText,
-                              const QTextDocument &text);
+    static QList<int> linesOf(const pending::Pending &item, const SettingChange &change,
+                              const LineMap &toText, const QTextDocument &text);
 
 private:
     using Change = std::pair<model::ItemRef, SettingChange>;

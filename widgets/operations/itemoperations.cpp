@@ -151,8 +151,7 @@ EditSheet::Outcome deletion(const rules::VerdictPtr &verdict, const model::ItemR
         made.notes.append(ItemOperations::tr("References to it are kept and become errors."));
     made.notes += fallbackNotes(fallbacks, referrers);
     if (item.kind == "users"_L1) {
-        for (const QString &line :
-             people::UserRemoval(verdict->loaded, records, {item.name}).consequences())
+        for (const QString &line : people::UserRemoval(verdict->loaded, records, {item.name}).consequences())
             made.notes.append(forStudio(line));
         return made;
     }

@@ -83,8 +83,7 @@ EditSheet::Outcome UserListSheet::outcomeOf(const Input &input)
 {
     const rules::Verdict &verdict = *input.verdict;
     const people::UserList list = input.list();
-    const people::UserAddition addition(*verdict.loaded.configuration, verdict.meta, list,
-                                            input.published);
+    const people::UserAddition addition(*verdict.loaded.configuration, verdict.meta, list, input.published);
     const int count = int(addition.users().size() + addition.gainers().size());
     const QStringList notes = list.notes + addition.warnings() + addition.notes();
     constexpr qsizetype mostNotes = 6;

@@ -4,8 +4,8 @@
 
 #include "core/base/placeholders.h"
 #include "core/lifecycle/moves.h"
-#include "core/people/userremoval.h"
 #include "core/pending/changetext.h"
+#include "core/people/userremoval.h"
 #include "core/rules/trialedit.h"
 #include "widgets/operations/itemoperations.h"
 

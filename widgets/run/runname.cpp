@@ -34,8 +34,8 @@ QString runName(const desk::PastRun &run)
         namesByVerb[pending::RowText::verbOf(item)].append(item.name);
     for (const auto &[verb, names] : namesByVerb.asKeyValueRange()) {
         parts.append(pending::RowText::task(verb, names.size() > 3
-                                                     ? RunName::tr("%n item(s)", nullptr, int(names.size()))
-                                                     : names.join(u", "_s)));
+                                                      ? RunName::tr("%n item(s)", nullptr, int(names.size()))
+                                                      : names.join(u", "_s)));
     }
     if (parts.isEmpty())
         return run.options.applies() ? RunName::tr("Apply") : RunName::tr("Plan");

@@ -180,9 +180,9 @@ private:
     {
         const pending::PendingChanges pending =
             pending::pendingChanges(*configurationForTarget(m_tree), m_tree.meta,
-                                   {.isStopped = m_isStopped,
-                                    .expectsAccount = m_tree.target == Target::Cloud,
-                                    .omitsUnseen = true});
+                                    {.isStopped = m_isStopped,
+                                     .expectsAccount = m_tree.target == Target::Cloud,
+                                     .omitsUnseen = true});
         m_report.appliedElsewhere += pending.unseen;
         m_report.appliedElsewhere.removeDuplicates();
         for (operations::InstanceStatus &instance : m_report.instances) {

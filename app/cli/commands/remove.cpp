@@ -68,8 +68,7 @@ public:
             const Result<QString> text = runs::readListFile(m_listFile);
             if (!text)
                 return tell(global, runs::refusal(text.error()));
-            m_removal.list =
-                people::readUserListAs(*text, *people::ListColumns::parseChoices(m_columns));
+            m_removal.list = people::readUserListAs(*text, *people::ListColumns::parseChoices(m_columns));
             // The parser takes a kind that no name follows for a name.
             if (m_words.size() == 1 && model::kindNamed(m_words.first(), m_kinds) == "users"_L1)
                 m_words.clear();
