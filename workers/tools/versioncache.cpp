@@ -48,7 +48,7 @@ QString VersionCache::keyOf(const QString &program, const QStringList &question)
 {
     const QFileInfo info(QFileInfo(program).canonicalFilePath());
     QFile file(info.filePath());
-    if (!file.open(QIODevice::ReadOnly) || file.read(2) == "#!")
+    if (!info.isFile() || !file.open(QIODevice::ReadOnly) || file.read(2) == "#!")
         return {};
     // Compiled shims start different versions without changing themselves.
     if (QStringList{u"mise"_s, u"aqua-proxy"_s, u"snap"_s}.contains(info.fileName()) || program.contains("/shims/"_L1) || info.dir().exists(u"tenv"_s))
