@@ -50,7 +50,7 @@ CommandAnswer runBootstrap(const TreeOptions &options, RunRequest request, const
     const int exit = run.run();
     if (exit == 0)
         return {0, {run.conclusion()}, {}};
-    CommandAnswer answer{exit, {}, {u"bootstrap: "_s + run.conclusion()}};
+    CommandAnswer answer{exit, {}, {run.conclusion()}};
     if (request.bootstrap && request.bootstrap->isShutdown && !run.folder().isEmpty())
         answer.err.append(tr("Logs: %1").arg(run.folder()));
     return answer;

@@ -72,6 +72,8 @@ public:
         });
         runs::CommandAnswer answer =
             runs::runBootstrap(treeOptions(global), m_request, review.channels(), stop);
+        if (!global.json)
+            answer.err.removeIf([&review](const QString &line) { return review.hasSaid(line); });
         if (console.printsEvents())
             answer.err += std::exchange(answer.out, {});
         return tell(global, answer);
