@@ -51,7 +51,7 @@ class Apply(Emulated, Throwaway):
         self.ec2.detach_volume(VolumeId=self.volumes()["data"]["VolumeId"], InstanceId=self.instance_id, Device="/dev/xvdf")
         self.cli("rename", "user", "bob", "rob")
         self.assertFalse(self.status()["report"]["confirmed"])
-        self.assertIn("home of bob to rob, and end their sessions; mount data", self.apply("instance-image"))
+        self.assertIn("home of bob to rob, and end their sessions; mount data", self.apply("instance-image", "--verbose"))
         self.assertEqual(self.output("rob", "cat file /data/research/file"), "mine\nkept")
         self.assertTrue(self.status()["report"]["confirmed"])
 

@@ -127,11 +127,11 @@ private Q_SLOTS:
         QCOMPARE(printed.out, u"instance notebook: pin moved ami-0aaa0001 -> ami-0aaa0002\n"_s);
         CSIS_ENDS_WITH(printed, 0);
         // Until the gate nothing on a machine is touched.
-        printed = real({u"instance-image"_s}, {u"--target"_s, u"sandbox"_s, u"--until"_s, u"gate"_s});
+        printed = real({u"instance-image"_s}, {u"--target"_s, u"sandbox"_s, u"--until"_s, u"gate"_s, u"--verbose"_s});
         CSIS_ENDS_WITH(printed, 0);
         CHECK_TEXT(!printed.err.contains(u"unmounted /mnt/results"_s), qPrintable(printed.err));
 
-        printed = real({u"instance-image"_s});
+        printed = real({u"instance-image"_s}, {u"--target"_s, u"sandbox"_s, u"--verbose"_s});
         CSIS_ENDS_WITH(printed, 0);
         CHECK_TEXT(printed.err.contains(u"unmounted /mnt/results on analysis"_s), ending(printed.err).constData());
         const QByteArray launched = record(u"launch-params.yaml"_s);

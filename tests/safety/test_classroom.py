@@ -98,7 +98,7 @@ class Exposure(Classroom):
         self.ec2.release_address(AllocationId=foreign["AllocationId"])
 
         self.cli("stop", "room", "--yes")
-        self.assertRegex(self.cli("apply", "--yes", code=1).text, "must run to turn off password logins.*start room")
+        self.assertRegex(self.cli("apply", "--yes", code=1).text, "must run to turn off password logins.*\nNext: .*start room")
         self.cli("start", "room")
         with self.denying("ssm:SendCommand"):
             self.assertIn("The SSH port of instance room stays closed", self.cli("apply", "--yes", code=1).text)

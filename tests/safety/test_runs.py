@@ -135,7 +135,7 @@ class Runs(ProjectTest):
 
     def test_10_an_apply_asks_again_after_a_stop(self):
         (self.root / "_private/storage/disks/storage-generation/applied").unlink()
-        command = self.command("apply", "--no-state-query")
+        command = self.command("apply", "--no-state-query", "--verbose")
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         with (
             self.edited("simulated-tofu", "apply) ", "apply) echo waiting; exec sleep 600; "),
@@ -151,7 +151,7 @@ class Runs(ProjectTest):
         applied = self.root / "_private/storage/disks/storage-generation/applied"
         applied.unlink()
         (self.root / "slow").touch()
-        command = self.command("apply", "--yes", "--no-state-query")
+        command = self.command("apply", "--yes", "--no-state-query", "--verbose")
         with subprocess.Popen(command, env=self.environment, stderr=subprocess.PIPE, text=True) as process:
             next(line for line in process.stderr if line == "waiting\n")
             process.send_signal(signal.SIGINT)

@@ -127,7 +127,7 @@ class Snapshots(ProjectTest):
         self.set("storages", "kept", groups=GROUPS, on_remove="retain")
         self.set("storages", "deleted", groups=GROUPS, final_snapshot=True)
         self.set("storages", "vital", groups=GROUPS, protect=True)
-        with subprocess.Popen(self.command("apply", "--yes"), stderr=subprocess.PIPE, text=True) as process:
+        with subprocess.Popen(self.command("apply", "--yes", "--verbose"), stderr=subprocess.PIPE, text=True) as process:
             next(line for line in process.stderr if "Creating..." in line)
             while not all(map(self.volumes, ("cold", "kept", "deleted", "vital"))):
                 self.assertIsNone(process.poll())
@@ -215,7 +215,7 @@ class Instances(ProjectTest):
         volume = self.volume("chosen")["VolumeId"]
         self.ec2.terminate_instances(InstanceIds=self.running())
         advice = "--allow-change module.instance_analysis=recreate"
-        self.assertIn(advice, self.apply(code=1).text)
+        self.assertRegex(self.apply(code=1).text, "'analysis' was not found.*cs-image-system replace analysis")
         self.apply("instance-image", *advice.split())
         (attachment,) = self.volume("chosen")["Attachments"]
         self.assertEqual([attachment["VolumeId"], attachment["InstanceId"]], [volume, *self.running()])
