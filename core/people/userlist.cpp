@@ -5,6 +5,7 @@
 #include "core/people/listcells.h"
 #include "core/people/listrows.h"
 #include "core/rules/keyreader.h"
+#include "core/secrets/markers.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -45,6 +46,10 @@ Result<void> readCell(NewUser &user, ColumnRole role, const QString &cell)
     using enum ColumnRole;
     if (role == Admin)
         return readAdminCell(user, cell);
+    // Every run would decrypt it, and somebody else's secret could become this person's name.
+    if ((role == FirstName || role == LastName) && !secrets::markersIn(cell).isEmpty())
+        return failure(u"users.row"_s,
+                       ListText::tr("A name looks like an encrypted value. Write the name itself."));
     if (role == FirstName || role == LastName)
         (role == FirstName ? user.firstName : user.lastName) = cell.simplified();
     if ((role != Key && role != GitHub && role != GitLab) || KeyAccount::isPlaceholder(cell))

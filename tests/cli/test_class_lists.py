@@ -120,6 +120,10 @@ class ClassLists(ClassProject):
         self.assertNotIn("secret", explained)
         self.assertEqual([one for one in json.loads(self.cli("validate", "--json").stdout) if "template" in one["id"]], [])
 
+    def test_a_name_is_never_an_encrypted_value(self):
+        for cell in ("ENC[age:YWdl]", "Dr. ENC[age:YWdl]"):
+            self.assert_rejected(f"login,last name,key\nstud1,{cell},{K1}\n", "looks like an encrypted value")
+
     def test_a_name_is_not_a_template_where_it_is_used_again(self):
         self.project = self.separate
         self.env["LAB_NOTE"] = "secret"
