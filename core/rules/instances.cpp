@@ -6,6 +6,7 @@
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
+#include "core/rules/identifiers.h"
 #include "core/rules/namehints.h"
 #include "core/config/runtimes.h"
 #include "core/terraform/declarations.h"
@@ -285,6 +286,7 @@ QList<Rule> instanceRules()
     return {
         {u"instance.hostname"_s, Severity::Error, judgeHostnames},
         {u"names.label-collision"_s, Severity::Error, judgeLabels},
+        {u"names.identifier"_s, Severity::Error, checkIdentifiers},
         {u"instance.image"_s, Severity::Error, judgeImages},
         {u"instance.machine-type"_s, Severity::Warning, judgeMachineTypes},
         {u"instance.default-size"_s, Severity::Info, judgeDefaultSizes},
