@@ -312,6 +312,7 @@ void TemplateWorld::settle()
     said.clear();
     m_trees.clear();
     m_stepsOfAll = stepsOfAll;
+    m_charactersOfAll = charactersOfAll;
 }
 
 Value TemplateWorld::scalar(const yaml::Node &node, const TemplatePlace &place, const schema::Field *field) const
@@ -374,16 +375,17 @@ templates::Rendering TemplateWorld::render(const QString &text, const void *iden
 {
     const std::shared_ptr<const templates::Tree> parsed = tree(text);
     const bool outermost = m_trail.isEmpty();
-    qint64 given = 0;
-    if (outermost) {
-        m_budget = {};
-        given = m_budget.steps = std::min(m_budget.steps, m_stepsOfAll);
-    }
+    templates::Budget given;
+    given = {std::min(given.steps, m_stepsOfAll), std::min(given.characters, m_charactersOfAll)};
+    if (outermost)
+        m_budget = given;
     m_trail.append(identity);
     templates::Rendering made = templates::render(*parsed, scope, m_budget);
     m_trail.removeLast();
-    if (outermost)
-        m_stepsOfAll -= given - m_budget.steps;
+    if (outermost) {
+        m_stepsOfAll -= given.steps - m_budget.steps;
+        m_charactersOfAll -= given.characters - std::max<qsizetype>(m_budget.characters, 0);
+    }
     return made;
 }
 

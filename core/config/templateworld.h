@@ -108,6 +108,8 @@ private:
     mutable templates::Budget m_budget;
     static constexpr qint64 stepsOfAll = 20'000'000; ///< whatever a tree holds, it is read in seconds
     mutable qint64 m_stepsOfAll = stepsOfAll;
+    static constexpr qsizetype charactersOfAll = 20'000'000;
+    mutable qsizetype m_charactersOfAll = charactersOfAll;
     mutable QList<const void *> m_trail;      ///< texts that are being rendered, the outermost first
     mutable QHash<QString, std::shared_ptr<const templates::Tree>> m_trees;
 };

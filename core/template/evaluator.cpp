@@ -42,7 +42,7 @@ bool Evaluator::spend(const Node &at, qsizetype characters)
     m_budget.characters -= characters;
     if (--m_budget.steps > 0 && m_budget.characters > 0)
         return true;
-    fail({u"template.too-large"_s, Say::tr("this template exceeds the output or step limit; make it shorter")},
+    fail({u"template.too-large"_s, Say::tr("this template exceeds the output or step limit of one template or of the project; make the templates shorter")},
         at);
     return false;
 }

@@ -228,6 +228,7 @@ void Builder::takeScalar(const yaml_event_t &event)
     data->kind = NodeKind::Scalar;
     data->style = styleOf(scalar.style);
     data->text = textOf(QByteArrayView(reinterpret_cast<const char *>(scalar.value), qsizetype(scalar.length)));
+    data->weight += data->text.size() / 16; // every reader goes through the text of each alias
     SourceRange &range = data->range;
     range.begin = position(event.start_mark.line, event.start_mark.column, event.start_mark.index);
     range.end = position(event.end_mark.line, event.end_mark.column, event.end_mark.index);
@@ -277,7 +278,7 @@ Builder::Step Builder::takeAlias(const yaml_event_t &event)
         *data = *target->data();
         m_aliased += data->weight;
         if (++m_aliases > m_budget.aliases || m_aliased > 100 * m_budget.aliases) {
-            report(u"yaml.budget"_s, Building::tr("the aliases of this file expand to too many values: write them out"), range);
+            report(u"yaml.budget"_s, Building::tr("the aliases of this file expand to more than a million values or 16 million characters: use fewer, or shorten what they repeat"), range);
             return Step::Stop;
         }
         if (int(m_stack.size()) + data->height >= depthLimit()) {

@@ -226,6 +226,12 @@ class Mistakes(TypedInput):
                 self.start(old, new)
                 self.problem(rule, text)
 
+    def test_templates_share_one_limit(self):
+        tags = "".join(f"      t{number}: '{{{{ config.long }}}}'\n" for number in range(3000))
+        self.start("size: 20\n", f"size: 20\n    tags:\n{tags}")
+        self.write(FILE, self.read(FILE) + f"config:\n  long: {'x' * 900_000}\n")
+        self.assertIn("template.too-large", {one["id"] for one in self.problems()})
+
     def test_regions_in_separate_files_are_only_warnings(self):
         self.cli("write-defaults")
         before = self.read("cfg/aws.yml")

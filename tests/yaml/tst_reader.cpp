@@ -331,6 +331,7 @@ private Q_SLOTS:
         for (int i = 1; i < 5000; ++i)
             chain += "- &a" + QByteArray::number(i) + " [*a" + QByteArray::number(i - 1) + "]\n";
         QTest::newRow("deep through aliases") << chain;
+        QTest::newRow("aliases of a long text") << QByteArray("- &a " + QByteArray(400'000, 'x') + '\n' + QByteArray("- *a\n").repeated(9000));
     }
     void limits()
     {
