@@ -31,7 +31,12 @@ std::optional<LaunchSource> amiOf(const aws::Scope &scope, const model::Instance
                                   const model::AwsRuntime &runtime)
 {
     const model::Image *image = scope.configuration.image(instance.image);
-    if (!image || instance.ephemeral || scope.meta.launchParams.value(instance.name).launched)
+    // Its volumes would be in the other zone before its own plan notices.
+    const bool moves = std::ranges::any_of(instance.storages, [&](const model::StorageMapping &mapping) {
+        const model::Storage *storage = scope.configuration.storage(mapping.storage);
+        return storage && aws::changesZone(*storage, scope.meta);
+    });
+    if (!image || instance.ephemeral || (scope.meta.launchParams.value(instance.name).launched && !moves))
         return std::nullopt;
     const auto stock = aws::stockImageOf(scope.configuration, *image, runtime.name);
     const meta::BuildRecord *newest = aws::newestBuild(scope.meta, image->name, runtime.name);

@@ -135,7 +135,7 @@ public:
                                     ? simulatedAmi(parameter(u"Filter.1.Value.1"_s))
                                     : parameter(u"ImageId.1"_s);
             action == "DescribeImages"_L1)
-            return ami.isEmpty()
+            return ami.isEmpty() || !m_account.find(u"deregistered"_s, ami).isEmpty()
                        ? u"<imagesSet/>"_s
                        : u"<imagesSet><item><imageId>%1</imageId><imageState>available</imageState></item></imagesSet>"_s
                              .arg(ami);

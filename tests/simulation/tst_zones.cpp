@@ -38,7 +38,22 @@ private Q_SLOTS:
         QCOMPARE(volume(u"data"_s), data);
 
         // After this, the file does not mention zone b at all.
+        const QString ami = project.validate().meta.pins.instances.value(u"web"_s);
+        const auto withoutAmi = [&](const auto &step) {
+            SimulatedAccount().put(u"deregistered"_s, ami, {{u"id"_s, ami}});
+            step();
+            SimulatedAccount().put(u"deregistered"_s, ami, {});
+        };
+        withoutAmi([&] {
+            VERIFY_HAS(project.command("move web --zone us-east-2a --yes").err, "could not follow its volumes");
+            QVERIFY(SimulatedAccount().all(u"aws_ebs_snapshot"_s).isEmpty());
+        });
         CSIS_ENDS_WITH(project.command("move web --zone us-east-2a --yes"), 0);
+        withoutAmi([&] {
+            const QScopedValueRollback checks(project.request.skipsReadiness, false);
+            VERIFY_HAS(project.apply().err, "which is not available to the account");
+            QCOMPARE(volume(u"web-home"_s).last(), u"us-east-2b");
+        });
         beforeStep(project, "detach", [] { startFromOutside("web", 2); });
         VERIFY_HAS(project.apply().err.simplified(), "has run since the snapshot");
         QCOMPARE(holderOf("web-home"), instanceId("web"));

@@ -11,6 +11,7 @@
 #include "core/lifecycle/intent.h"
 #include "core/meta/resources.h"
 #include "core/model/singlefile.h"
+#include "workers/cloud/launchsources.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/resourceactions.h"
@@ -156,6 +157,16 @@ private:
         if (!zones->contains(m_request.zone))
             return failure(u"move.zone"_s, tr("AWS does not offer %1 in %2. Choose from: %3.")
                                                .arg(type, m_request.zone, zones->join(u", "_s)));
+        const QString ami = m_tree.meta.pins.instances.value(m_instance.name);
+        const Result<bool> hasAmi = ami.startsWith("ami-"_L1) ? cloud::isAmiAvailable(*client, ami) : true;
+        if (!hasAmi)
+            return std::unexpected(hasAmi.error());
+        if (!*hasAmi)
+            return failureWith(u"move.rejected"_s,
+                               {tr("Instance '%1' could not follow its volumes, because %2 is no longer "
+                                   "available. Nothing was changed.")
+                                    .arg(m_instance.name, ami),
+                                {Remedies::upgradeImage(m_instance.name)}});
         if (!m_request.approves(
                 tr("Stop instance '%1' and take snapshots of its volumes? This ends its sessions and erases "
                    "instance store disks. Its root volume will not move, and %2 may have no capacity either.")
