@@ -241,16 +241,16 @@
         <translation>vor diesem Alias ist kein Anker „&amp;%1“ definiert: ein Wert, der mit „*“ beginnt, braucht Anführungszeichen</translation>
     </message>
     <message>
-        <source>the aliases of this file expand to too many values: write them out</source>
-        <translation>die Aliasse dieser Datei ergeben zu viele Werte: schreiben Sie sie aus</translation>
-    </message>
-    <message>
         <source>a value that begins with &apos;{{&apos; must be in quotes</source>
         <translation>ein Wert, der mit „{{“ beginnt, braucht Anführungszeichen</translation>
     </message>
     <message>
         <source>the key &apos;%1&apos; appears twice in one mapping (first in line %2): keep one of them</source>
         <translation>der Schlüssel „%1“ kommt in einer Zuordnung doppelt vor (zuerst in Zeile %2): behalten Sie nur einen</translation>
+    </message>
+    <message>
+        <source>the aliases of this file expand to more than a million values or 16 million characters: use fewer, or shorten what they repeat</source>
+        <translation>Die Aliase dieser Datei ergeben mehr als eine Million Werte oder 16 Millionen Zeichen: Verwenden Sie weniger, oder kürzen Sie, was sie wiederholen</translation>
     </message>
 </context>
 <context>
@@ -11219,6 +11219,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>A list can have %1 columns at most. Delete those that are not needed.</source>
         <translation>Eine Liste kann höchstens %1 Spalten haben. Löschen Sie die nicht benötigten.</translation>
     </message>
+    <message>
+        <source>A name looks like an encrypted value. Write the name itself.</source>
+        <translation>Ein Name sieht wie ein verschlüsselter Wert aus. Schreiben Sie den Namen selbst.</translation>
+    </message>
 </context>
 <context>
     <name>csis::people::UserRemoval</name>
@@ -13778,6 +13782,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>storage &apos;%1&apos; cannot move %2 -&gt; %3 while attached by %4 (detach in one run, transition in the next)</source>
         <translation>Der Speicher &apos;%1&apos; kann nicht von %2 zu %3 wechseln, solange %4 ihn einbinden. Trennen Sie ihn in einem Lauf, und ändern Sie den Status im nächsten</translation>
+    </message>
+    <message>
+        <source>The name &apos;%1&apos; becomes an OpenTofu identifier, which cannot have “%2” in that position. Use letters, digits and hyphens, and begin with a letter.</source>
+        <translation>Der Name &apos;%1&apos; wird zu einem OpenTofu-Bezeichner, der an dieser Stelle kein „%2“ haben darf. Verwenden Sie Buchstaben, Ziffern und Bindestriche, und beginnen Sie mit einem Buchstaben.</translation>
     </message>
 </context>
 <context>
@@ -18513,6 +18521,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>%1 holds an unfinished test of version 0.5 or older. To remove what is left of it, run `%2` in that directory.</source>
         <translation>%1 enthält einen unvollendeten Test der Version 0.5 oder älter. Um seine Reste zu entfernen, führen Sie in diesem Verzeichnis `%2` aus.</translation>
+    </message>
+    <message>
+        <source>Instance &apos;%1&apos; could not follow its volumes, because %2 is no longer available. Nothing was changed.</source>
+        <translation>Die Instanz &apos;%1&apos; könnte ihren Volumes nicht folgen, weil %2 nicht mehr verfügbar ist. Nichts wurde geändert.</translation>
     </message>
 </context>
 <context>
@@ -27265,10 +27277,6 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
         <translation>`%1` führt durch zu viele Texte, die selbst Vorlagen sind; der Text bleibt, wie er geschrieben ist</translation>
     </message>
     <message>
-        <source>this template exceeds the output or step limit; make it shorter</source>
-        <translation>diese Vorlage überschreitet das Ausgabe- oder Schrittlimit; kürzen Sie sie</translation>
-    </message>
-    <message>
         <source>an encrypted value cannot be used as an index</source>
         <translation>ein verschlüsselter Wert kann nicht als Index dienen</translation>
     </message>
@@ -27315,6 +27323,10 @@ Stellen Sie sicher, dass der Vorgang beendet ist. Läuft er noch, kann er seinen
     <message>
         <source>`.` is not expected here; two braces start a template, so write {{ &apos;{{&apos; }} to keep them as text</source>
         <translation>`.` wird hier nicht erwartet; zwei geschweifte Klammern beginnen ein Template, schreiben Sie also {{ &apos;{{&apos; }}, um sie als Text zu behalten</translation>
+    </message>
+    <message>
+        <source>this template exceeds the output or step limit of one template or of the project; make the templates shorter</source>
+        <translation>Diese Vorlage überschreitet die Ausgabe- oder Schrittgrenze einer Vorlage oder des Projekts; kürzen Sie die Vorlagen</translation>
     </message>
 </context>
 <context>

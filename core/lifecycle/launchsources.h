@@ -17,7 +17,8 @@ struct LaunchSource
     QString architecture = {}; ///< that the AMI must have, unless the YAML shows that it does
 };
 
-/// It leaves out replacements of instances, whose plan has a check of its own, unless their volumes move first.
+/// It leaves out replacements of instances, whose plan has a check of its own, unless their volumes move
+/// first.
 QList<LaunchSource> launchSources(const config::Configuration &configuration, const meta::MetaState &meta);
 
 } // namespace csis::lifecycle

@@ -16,10 +16,11 @@ void checkIdentifier(Findings &findings, const model::Item &item, const QString 
 {
     static const QRegularExpression fault(uR"(\A\p{Nd}|[^\p{L}\p{M}\p{Nd}\p{Nl}\p{Pc}·])"_s);
     if (const QRegularExpressionMatch match = fault.match(prefix + hclLabel(item.name)); match.hasMatch())
-        findings.add(item.ref(), u"name"_s,
-                     RuleText::tr("The name '%1' becomes an OpenTofu identifier, which cannot have “%2” in that "
-                                  "position. Use letters, digits and hyphens, and begin with a letter.")
-                         .arg(item.name, match.captured()));
+        findings.add(
+            item.ref(), u"name"_s,
+            RuleText::tr("The name '%1' becomes an OpenTofu identifier, which cannot have “%2” in that "
+                         "position. Use letters, digits and hyphens, and begin with a letter.")
+                .arg(item.name, match.captured()));
 }
 
 } // namespace

@@ -115,7 +115,7 @@ private Q_SLOTS:
             u"this expression is too deep; split it"_s, "[");
         row(true, "{% for a in config.hosts %}{% for b in '" + QByteArrayLiteral("x").repeated(500) + "' %}{% for c in '" + QByteArrayLiteral("y").repeated(500)
                 + "' %}{{ a }}{% endfor %}{% endfor %}{% endfor %}",
-            "template.too-large", u"this template exceeds the output or step limit; make it shorter"_s, {});
+            "template.too-large", u"this template exceeds the output or step limit of one template or of the project; make the templates shorter"_s, {});
         // a value that is written as a word
         row(true, "{{ config.nothing_yet }}", "template.none", u"`config.nothing_yet` has no value here, and is written as None; `config.nothing_yet or ''` writes nothing"_s,
             "{{ config.nothing_yet }}");

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+#include <QScopedValueRollback>
+
 using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
@@ -45,7 +47,8 @@ private Q_SLOTS:
             SimulatedAccount().put(u"deregistered"_s, ami, {});
         };
         withoutAmi([&] {
-            VERIFY_HAS(project.command("move web --zone us-east-2a --yes").err, "could not follow its volumes");
+            VERIFY_HAS(project.command("move web --zone us-east-2a --yes").err,
+                       "could not follow its volumes");
             QVERIFY(SimulatedAccount().all(u"aws_ebs_snapshot"_s).isEmpty());
         });
         CSIS_ENDS_WITH(project.command("move web --zone us-east-2a --yes"), 0);

@@ -158,7 +158,8 @@ private:
             return failure(u"move.zone"_s, tr("AWS does not offer %1 in %2. Choose from: %3.")
                                                .arg(type, m_request.zone, zones->join(u", "_s)));
         const QString ami = m_tree.meta.pins.instances.value(m_instance.name);
-        const Result<bool> hasAmi = ami.startsWith("ami-"_L1) ? cloud::isAmiAvailable(*client, ami) : true;
+        const bool keepsAmi = ami.startsWith("ami-"_L1) && m_instance.imagePolicy != "follow"_L1;
+        const Result<bool> hasAmi = keepsAmi ? cloud::isAmiAvailable(*client, ami) : true;
         if (!hasAmi)
             return std::unexpected(hasAmi.error());
         if (!*hasAmi)
