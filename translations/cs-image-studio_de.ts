@@ -3319,6 +3319,10 @@
         <source>%1: an alias may not be &apos;%2&apos;. Write another.</source>
         <translation>%1: Ein Alias darf nicht &apos;%2&apos; lauten. Schreiben Sie einen anderen.</translation>
     </message>
+    <message>
+        <source>Instance &apos;%1&apos; attaches storage &apos;%2&apos;, which is not declared</source>
+        <translation>Die Instanz &apos;%1&apos; bindet den Speicher &apos;%2&apos; ein, der nicht deklariert ist</translation>
+    </message>
 </context>
 <context>
     <name>csis::cost</name>

@@ -401,7 +401,8 @@ void Resolver::attachments(model::Instance &instance)
                                                                   "and write `home: %1-home`.").arg(instance.name, mapping.storage)
                                               : QString();
             unresolved(instance, u"storages.name"_s, u"storages"_s, mapping.storage, at,
-                       Say::tr("storage: instances [%1] attach unknown storage '%2'").arg(claimants.join(u", "_s), safeName(mapping.storage)) + advice);
+                       (m_state.isSingleFile ? Say::tr("Instance '%1' attaches storage '%2', which is not declared").arg(instance.name, mapping.storage)
+                                             : Say::tr("storage: instances [%1] attach unknown storage '%2'").arg(claimants.join(u", "_s), safeName(mapping.storage))) + advice);
         }
         const auto before = std::ranges::find(kept, mapping.storage, &model::StorageMapping::storage);
         if (before == kept.end()) {
