@@ -66,7 +66,7 @@ class Apply(Emulated, Throwaway):
     def revoke_without_an_agent(self):
         self.edit(PEOPLE, self.key("a"), self.key("b"))
         self.is_reachable, self.env["CSIS_REPORT_WAIT"] = False, "0"
-        self.assertRegex(self.apply("instance-image", code=1), "(?s)no agent of Systems Manager.*not yet revoked for rob")
+        self.assertRegex(self.apply("instance-image", code=1), "Not yet revoked on analysis: a key of rob.*no agent of Systems")
         self.is_reachable = True
 
     def replace_with_an_unreadable_volume(self):

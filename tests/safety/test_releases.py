@@ -125,7 +125,7 @@ class Releases(ProjectTest):
     def test_5_a_use_that_begins_during_the_question_stops_the_deletion(self):
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         with subprocess.Popen(self.command("apply", "retention"), text=True, env=self.environment, **pipes) as run:
-            self.assertEqual(json.loads(run.stdout.readline())["event"], "ask")
+            next(line for line in run.stderr if line.endswith("Type yes to continue:\n"))
             self.ec2.run_instances(ImageId=self.unused, MinCount=1, MaxCount=1)
             _, errors = run.communicate("yes\n")
         self.assertEqual(run.returncode, 1)

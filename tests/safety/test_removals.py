@@ -219,7 +219,7 @@ class OneFile(Lab):
         self.assertEqual(copy.plan(*copy.follow(run, "Delete it")).count("destroy"), 1)
         self.follow(run, "Withdraw")
         self.edit("csis.yaml", "  - {name: logs}\n", "")
-        self.assertIn("removed in this directory", self.apply().text)
+        self.assertIn("removed in this directory", self.apply("--verbose").text)
         (snapshot,) = self.snapshots(volume)
         self.assertIn(snapshot, self.cli("undelete", "storage", "logs").stdout)
         self.assertIn("has no volume now", self.cli("snapshot", "delete", snapshot, "--yes", code=1).stderr)

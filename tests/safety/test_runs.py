@@ -189,7 +189,8 @@ class Runs(ProjectTest):
             with self.subTest(command):
                 (self.root / "_private/storage/disks/storage-generation/applied").unlink(missing_ok=True)
                 journal = self.record("runs")
-                run = Run(self.cli(*command.split(), "storage", "--no-state-query", "--events", "-", answer="yes\n"))
+                no_query = [] if command.startswith("generate") else ["--no-state-query"]
+                run = Run(self.cli(*command.split(), "storage", *no_query, "--events", "-", answer="yes\n"))
                 self.assertCountEqual([name for name, is_set in run.events[0]["options"].items() if is_set], options.split())
                 self.assertEqual(self.record("runs") != journal, writes_journal)
                 self.assertCountEqual({"plan", "apply"} & set(self.calls()), calls.split())

@@ -589,7 +589,7 @@ private Q_SLOTS:
                                .array()
                                .at(0)[u"id"]
                                .toString();
-        VERIFY_HAS(project.command("validate").err, "\n    [" + id.toUtf8() + ']');
+        VERIFY_HAS(project.command("validate").err, "did you mean 'data'? [" + id.toUtf8() + "]\n");
     }
 
     void withoutCredentialsNothingPretendsToWork()

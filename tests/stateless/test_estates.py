@@ -57,7 +57,7 @@ class Upgrade(EstateTest):
         error = self.stateless("apply", f"--approved={DATA}/first-release.approval", code=3).stderr
         self.assertRegex(error, r"Plan again.*\n +accounts and regions: ")  # that file names no target
         self.assertNotIn("with other values", error)
-        self.assertEqual(self.changes("apply"), {"aws_ebs_volume.pool[1]": "create"})
+        self.assertEqual(self.changes("apply", "--yes"), {"aws_ebs_volume.pool[1]": "create"})
 
 
 class SandboxRecords(EstateTest):
