@@ -15,6 +15,8 @@ namespace {
 void checkIdentifier(Findings &findings, const model::Item &item, const QString &prefix = {})
 {
     static const QRegularExpression fault(uR"(\A\p{Nd}|[^\p{L}\p{M}\p{Nd}\p{Nl}\p{Pc}·])"_s);
+    if (item.name.contains("{{"_L1)) // that has a rule of its own
+        return;
     if (const QRegularExpressionMatch match = fault.match(prefix + hclLabel(item.name)); match.hasMatch())
         findings.add(
             item.ref(), u"name"_s,
