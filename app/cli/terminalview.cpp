@@ -51,7 +51,8 @@ QString nextStepAfter(events::StepKind kind, const QString &output)
 } // namespace
 
 TerminalView::TerminalView(bool isOnlyOutput)
-    : m_redraws(isOnlyOutput && Streams::current().isTerminal && qgetenv("TERM") != "dumb"),
+    : m_isOnlyOutput(isOnlyOutput),
+      m_redraws(isOnlyOutput && Streams::current().isTerminal && qgetenv("TERM") != "dumb"),
       m_colors(m_redraws && qEnvironmentVariableIsEmpty("NO_COLOR"))
 {
 }
@@ -135,9 +136,16 @@ void TerminalView::take(const events::StepFinished &finished)
 void TerminalView::take(const events::Output &output)
 {
     constexpr qsizetype kept = 65536;
+    const events::Step step = m_steps.value(output.step);
+    // A side effect is our own program, and reports what it has done or left.
+    if (m_isOnlyOutput && output.stream == "stdout"_L1 &&
+        (step.kind == events::StepKind::Transition || step.kind == events::StepKind::Unmount)) {
+        for (const QString &line : output.text.split(u'\n', Qt::SkipEmptyParts))
+            message(u"  "_s + line);
+        return;
+    }
     m_output.insert(output.step, (m_output.value(output.step) + output.text).right(kept));
     const QString latest = printable(output.text).trimmed().section(u'\n', -1);
-    const events::Step step = m_steps.value(output.step);
     if (m_status.size() != 1 || latest.isEmpty() || step.kind == events::StepKind::Plan ||
         step.kind == events::StepKind::Apply)
         return;

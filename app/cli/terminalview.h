@@ -51,6 +51,7 @@ private:
     void drawStatus() const;
     void showResult(const Followed &followed, bool isDone);
 
+    bool m_isOnlyOutput;
     bool m_redraws;
     bool m_colors;
     events::RunStarted m_run;

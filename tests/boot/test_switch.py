@@ -109,7 +109,7 @@ class Switch(Emulated, Throwaway):
         self.edit(STORAGES, '"mount_targets"', '"description"')
         self.assertIn("only with `mount_targets: create`", self.cli("plan", "storage", code=1).text)
         self.write_project()
-        self.assertRegex(self.apply_without_destroys(), "(?s)'analysis': start managing the accounts of .*live_updates: true")
+        self.assertRegex(self.apply_without_destroys(), "Instance analysis: An apply does this only with .*live_updates: true")
         self.cli("state", "query", "--strict")
 
     def drop_a_member(self):
@@ -126,7 +126,7 @@ class Switch(Emulated, Throwaway):
         self.assertRegex(notes, "(?s)aws_storage_efs stays.*aws_efs_access_point.group.*IMDSv2.*blocks public access")
         self.assertEqual(len(list(self.project.glob(".csis/module-backups/*/*/provider.tf"))), 3)
         self.assertRegex(
-            self.cli("plan", "instance-image").text, "start managing the accounts of csisadmin, ann, cy.*remove the access of bob"
+            self.cli("plan", "instance-image").text, "start managing the accounts of csisadmin, ann, cy.*\n +remove the access of bob"
         )
         self.assertEqual(self.commands, 0)
         self.assertIn("lets gone log in", self.apply_without_destroys())

@@ -214,7 +214,7 @@ class Account(StrictAccount):
             screens = [on_terminal(self, command, code=1) for command in ("drift", "plan", "status")]
             self.intercept = intercept
             for screen in screens:
-                self.assertEqual(screen.count("`cs-image-system replace web`"), 1, screen)
+                self.assertEqual(screen.partition("\nNext: ")[0].count("`cs-image-system replace web`"), 1, screen)
                 self.assertNotRegex(screen, r"HARD|state-report|module\.|NOT JUDGED")
             self.cli("drift")
 

@@ -131,7 +131,7 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(printed, 0);
         CHECK_TEXT(!printed.err.contains(u"unmounted /mnt/results"_s), qPrintable(printed.err));
 
-        printed = real({u"instance-image"_s}, {u"--target"_s, u"sandbox"_s, u"--verbose"_s});
+        printed = real({u"instance-image"_s});
         CSIS_ENDS_WITH(printed, 0);
         CHECK_TEXT(printed.err.contains(u"unmounted /mnt/results on analysis"_s), ending(printed.err).constData());
         const QByteArray launched = record(u"launch-params.yaml"_s);
