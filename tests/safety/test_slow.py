@@ -70,7 +70,7 @@ class Delays(SmallLab):
                 self.intercept = lambda request: None
 
         self.intercept = intercept
-        self.assertIn("Instance a has just started. Waiting for its SSM agent.", self.apply().text)
+        self.assertIn("Instance a has just started. Waiting for its SSM agent.", self.apply("--verbose").text)
         self.assertEqual(self.volumes()["one"]["Attachments"], [])
 
     def snapshots_overlap(self):
