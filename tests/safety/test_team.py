@@ -152,7 +152,9 @@ class Reviews(Team, ReadOnly):
         rule = {"IpProtocol": "tcp", "FromPort": 5432, "ToPort": 5432, "IpRanges": [{"CidrIp": "0.0.0.0/0"}]}
         self.ec2.authorize_security_group_ingress(GroupId=group, IpPermissions=[rule])
         self.s3.delete_public_access_block(Bucket=BUCKET)
-        self.assertIn("closes port 5432", self.apply().text)
+        text = self.apply("--verbose").text
+        self.assertIn("closes port 5432", text)
+        self.assertIn("inbound traffic would be blocked: tcp 5432", text)
         rules = self.ec2.describe_security_groups(GroupIds=[group])["SecurityGroups"][0]["IpPermissions"]
         self.assertEqual([rule["FromPort"] for rule in rules], [22])
         self.assertTrue(self.s3.get_public_access_block(Bucket=BUCKET)["PublicAccessBlockConfiguration"]["BlockPublicAcls"])

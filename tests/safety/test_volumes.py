@@ -214,9 +214,9 @@ class Instances(ProjectTest):
     def test_02_the_advice_for_a_missing_instance_works(self):
         volume = self.volume("chosen")["VolumeId"]
         self.ec2.terminate_instances(InstanceIds=self.running())
-        advice = "--allow-change module.instance_analysis=recreate"
         self.assertRegex(self.apply(code=1).text, "'analysis' was not found.*cs-image-system replace analysis")
-        self.apply("instance-image", *advice.split())
+        self.cli("replace", "analysis")
+        self.apply("instance-image")
         (attachment,) = self.volume("chosen")["Attachments"]
         self.assertEqual([attachment["VolumeId"], attachment["InstanceId"]], [volume, *self.running()])
 
