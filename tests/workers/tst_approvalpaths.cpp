@@ -30,14 +30,13 @@ enum class Before { Nothing, OtherApply, FailedStep };
 
 bool fileCovers(const QByteArray &approved, const QByteArray &now, Before before)
 {
-    runs::Events events;
-    runs::RunContext run{{{events, {}}}};
+    runs::RunRequest request;
     const runs::RootSteps steps(u"storage"_s, u"disks"_s);
     const gate::ReviewedPlans file{{{u"cloud.storage.disks"_s, termsOf(approved)}}};
-    run.request.approved = gate::ReviewedPlans::decode(file.encode()).value();
-    run.hasApplied = before == Before::OtherApply;
-    run.stepFailed = before == Before::FailedStep;
-    return runs::unreviewedBlocks(run, steps.parent, termsOf(now), {}, {}).isEmpty();
+    request.approved = gate::ReviewedPlans::decode(file.encode()).value();
+    const gate::Leeway leeway =
+        runs::leewayAfter({.hasApplied = before == Before::OtherApply}, before == Before::FailedStep);
+    return runs::blocksOfReviewFile(request, {}, leeway, steps.parent, termsOf(now), {}, {}).isEmpty();
 }
 
 bool answerCovers(const QByteArray &approved, const QByteArray &now)

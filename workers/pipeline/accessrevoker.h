@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/revocations.h"
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/decisions.h"
 
 namespace csis::runs {
 
@@ -11,12 +11,20 @@ namespace csis::runs {
 class AccessRevoker
 {
 public:
-    explicit AccessRevoker(RunContext &run) : m_run(run) {}
+    AccessRevoker(Checkout &checkout, const Observation &seen, const Decisions &decisions)
+        : m_checkout(checkout), m_seen(seen), m_decisions(decisions), m_losses(decisions.losses)
+    {
+    }
 
-    /// Tells the review what the first approval revokes.
-    void announce();
+    /// Tells the review what the first approval revokes, and returns that.
+    QList<lifecycle::AccessLoss> announce();
+    /// Adds it to the file of `plan --out`.
+    void addForecast(gate::ReviewedPlans &plans) const;
+    /// Call after each approval.
+    void revokeBefore(const lifecycle::Root &root);
+    bool hasRevoked() const { return m_hasRevoked; }
     /// If the run ended before any approval, revokes with an approval of its own. Then shares the records.
-    void finish();
+    void finish(const QStringList &appliedRoots);
 
 private:
     void findLosses();
@@ -35,8 +43,11 @@ private:
     QList<lifecycle::AccessLoss> deliver(QList<lifecycle::AccessLoss> losses, bool awaitsAgent);
     void reportKept(const lifecycle::AccessLoss &loss, const QString &cause) const;
 
-    RunContext &m_run;
+    Checkout &m_checkout;
+    const Observation &m_seen;
+    const Decisions &m_decisions;
     QList<lifecycle::AccessLoss> m_losses;
+    bool m_hasRevoked = false;
 };
 
 } // namespace csis::runs

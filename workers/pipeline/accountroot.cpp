@@ -8,8 +8,6 @@
 #include "core/operations/foreigntags.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/pipeline/accountrecord.h"
-#include "workers/pipeline/reviewfile.h"
-#include "workers/pipeline/testedprovider.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/sharedbackend.h"
@@ -18,29 +16,39 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-AccountRoot::AccountRoot(RunContext &run, const AccountSurvey &survey, const QString &name)
-    : RootRun(run, RootSteps(u"bootstrap"_s, name)), m_run(run), m_survey(survey)
+AccountRoot::AccountRoot(Checkout &checkout, const Decided &decided, const AccountChange &change,
+                         Approvals &approvals, TestedProvider &provider)
+    : ReviewedRun(checkout, stepsOf(checkout, *change.survey, change.name)), m_decided(decided),
+      m_approvals(approvals), m_provider(provider), m_survey(*change.survey),
+      m_isRecorded(!change.leavesRoles)
 {
-    QProcessEnvironment environment = cloud::environmentFor(survey.runtime(), run.target.environment);
+}
+
+RootSteps AccountRoot::stepsOf(const Checkout &checkout, const AccountSurvey &survey, const QString &name)
+{
+    RootSteps steps(u"bootstrap"_s, name);
+    QProcessEnvironment environment = cloud::environmentFor(survey.runtime(), checkout.environment());
     environment.remove(u"TF_ENCRYPTION"_s); // the survey writes this state, which has only names and IDs
     for (const terraform::SourcedStep &one :
-         aws::bootstrapSteps(*run.emitted, survey.runtime(), run.request.applies(), survey.options().removes,
-                             survey.planned().dropsEndpoints))
-        m_steps.steps.append(m_steps.describe(one.step, stepCommand(one.step, survey.folder(), environment)));
+         aws::bootstrapSteps(checkout.emitted(), survey.runtime(), checkout.request.applies(),
+                             survey.options().removes, survey.planned().dropsEndpoints))
+        steps.steps.append(steps.describe(one.step, stepCommand(one.step, survey.folder(), environment)));
+    return steps;
 }
 
 // Any backend can have a newer record of the account, and every run takes the lease of the first.
 Result<void> AccountRoot::checkStillCurrent()
 {
-    return m_run.confirmApproval({.name = name(), .runtime = m_survey.runtime().name}, [this] {
+    return m_approvals.confirm({.name = name(), .runtime = m_survey.runtime().name}, [this] {
         Result<void> unchanged;
-        for (const auto &backend : std::as_const(m_run.backends)) {
+        for (const auto &backend : m_decided.observed.backends) {
             const lifecycle::Root &root = backend->root();
             if (m_survey.options().followsInstances || root.runtime != m_survey.runtime().name ||
-                !m_run.sharedRecords.contains(root.name))
+                !m_decided.observed.sharedRecords.contains(root.name))
                 continue;
-            BackendGuard &guard = m_backends.emplace_back(m_run, m_run.inputsOf(root), m_run.backends,
-                                                          m_run.request.lockTimeoutSeconds, false);
+            BackendGuard &guard =
+                m_backends.emplace_back(m_session, m_checkout.inputsOf(root), m_decided.observed.backends,
+                                        m_checkout.request.lockTimeoutSeconds, false);
             unchanged =
                 unchanged.and_then([&] { return m_backends.size() == 1 ? guard.acquire() : Result<void>(); })
                     .and_then([&] { return guard.checkUnchanged(); });
@@ -51,10 +59,11 @@ Result<void> AccountRoot::checkStillCurrent()
 
 Result<void> AccountRoot::record()
 {
-    const bool isDone = m_run.request.applies() && (status() == Status::Ok || m_hasFailedOnlyAtBudget);
-    Result<void> recorded =
-        isDone && m_isRecorded ? recordSurvey(m_run, m_survey, status() == Status::Ok) : Result<void>();
-    if (m_run.request.applies() && status() == Status::Ok)
+    const bool isDone = m_checkout.request.applies() && (status() == Status::Ok || m_hasFailedOnlyAtBudget);
+    Result<void> recorded = isDone && m_isRecorded ? recordSurvey(m_checkout, m_decided.observed.commit,
+                                                                  m_survey, status() == Status::Ok)
+                                                   : Result<void>();
+    if (m_checkout.request.applies() && status() == Status::Ok)
         m_survey.deleteState();
     for (BackendGuard &guard : m_backends)
         guard.release(false);
@@ -64,7 +73,7 @@ Result<void> AccountRoot::record()
 // This root module's lock file is not shared, so each clone begins without one.
 Result<void> AccountRoot::beforeStep(PlannedStep &step)
 {
-    preferTestedProvider(m_run, step);
+    m_provider.prefer(step);
     return {};
 }
 
@@ -105,25 +114,25 @@ QList<gate::Block> AccountRoot::reviewPlan()
     QList<gate::Block> blocks = policyBlocks() + networkBlocks() + unverifiedBlocks();
     if (hasChanges()) {
         const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
-        m_run.plannedTerms.roots.insert(reviewKey(m_run, m_steps.parent.id), terms);
+        setReviewedPlan(terms);
         if (!isUnreviewed())
-            blocks += unreviewedBlocks(m_run, m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
+            blocks += m_approvals.unreviewedBlocks(m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
     }
     return blocks;
 }
 
 bool AccountRoot::isUnreviewed() const
 {
-    const std::optional<gate::ReviewedPlans> &approved = m_run.request.approved;
-    return approved && !approved->roots.contains(reviewKey(m_run, m_steps.parent.id));
+    const std::optional<gate::ReviewedPlans> &approved = m_checkout.request.approved;
+    return approved && !approved->roots.contains(key());
 }
 
 // Only the backends know whether a colleague has withdrawn that access.
 QList<gate::Block> AccountRoot::unverifiedBlocks() const
 {
     if (m_survey.options().removes ||
-        gate::isAllowed(m_run.request.allowedChanges, aws::accountModule, gate::overwriteRule) ||
-        std::ranges::none_of(m_run.notes, [](const events::Note &note) {
+        gate::isAllowed(m_decided.options.allowedChanges, aws::accountModule, gate::overwriteRule) ||
+        std::ranges::none_of(m_session.notes, [](const events::Note &note) {
             return events::isOfKind(note, Notice::BackendUnread);
         }))
         return {};
@@ -144,7 +153,7 @@ QList<gate::Block> AccountRoot::networkBlocks() const
 {
     QList<gate::Block> blocks;
     for (const auto &[id, harm] : m_survey.planned().sharedNetwork.asKeyValueRange()) {
-        if (gate::isAllowed(m_run.request.allowedChanges, id, gate::sharedNetworkRule))
+        if (gate::isAllowed(m_decided.options.allowedChanges, id, gate::sharedNetworkRule))
             continue;
         const QString sentence = harm + u' ' + tr("An instance with `internet: true` needs no endpoints.");
         blocks.append(gate::allowableBlock(
@@ -164,7 +173,7 @@ QList<gate::Block> AccountRoot::policyBlocks() const
     QStringList policies;
     for (const gate::ResourceChange &change : std::as_const(m_gatedPlan.resources)) {
         if (change.creates() && change.address.startsWith(address) &&
-            !gate::isAllowed(m_run.request.allowedChanges, change.address, rule))
+            !gate::isAllowed(m_decided.options.allowedChanges, change.address, rule))
             policies.append(change.after["policy_arn"_L1].toString());
     }
     if (policies.isEmpty())
@@ -181,30 +190,32 @@ QList<gate::Block> AccountRoot::policyBlocks() const
     return {block};
 }
 
-Result<void> recordSurvey(RunContext &run, const AccountSurvey &survey, bool hasBudget)
+Result<void> recordSurvey(Checkout &checkout, const QString &commit, const AccountSurvey &survey,
+                          bool hasBudget)
 {
     const QString &runtime = survey.runtime().name;
-    const meta::PreparedAccount recorded = aws::recordedAccount(*run.emitted, run.tree.meta, runtime);
+    const meta::PreparedAccount recorded = aws::recordedAccount(checkout.emitted(), checkout.meta(), runtime);
     if (survey.options().removes) {
         // That withdraws nothing for good, so deploying the project again needs no confirmation.
         meta::PreparedAccount removed = recorded;
         removed.settings.clear();
         removed.roles.clear();
         removed.lendsEndpoints = false;
-        return recorded.isEmpty() ? Result<void>() : recordAccountChange(run, runtime, removed, removed);
+        return recorded.isEmpty() ? Result<void>()
+                                  : recordAccountChange(checkout, commit, runtime, removed, removed);
     }
     const meta::PreparedAccount before = recorded.isEmpty() ? survey.settingsInAws(recorded) : recorded;
     const meta::PreparedAccount after = survey.recordAfter(recorded, hasBudget);
     if (!aws::changesBetween(before, after).isEmpty())
-        return recordAccountChange(run, runtime, before, after);
-    return after == recorded ? Result<void>() : saveAccount(run, runtime, after);
+        return recordAccountChange(checkout, commit, runtime, before, after);
+    return after == recorded ? Result<void>() : saveAccount(checkout, runtime, after);
 }
 
-QList<SettingChange> plannedChanges(const RunContext &run, const AccountSurvey &survey)
+QList<SettingChange> plannedChanges(const Checkout &checkout, const AccountSurvey &survey)
 {
     const meta::PreparedAccount recorded =
-        aws::recordedAccount(*run.emitted, run.tree.meta, survey.runtime().name);
-    return lifecycle::publicChanges(*run.emitted, survey.settingsInAws(recorded),
+        aws::recordedAccount(checkout.emitted(), checkout.meta(), survey.runtime().name);
+    return lifecycle::publicChanges(checkout.emitted(), survey.settingsInAws(recorded),
                                     survey.recordAfter(recorded));
 }
 

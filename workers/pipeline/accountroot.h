@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/accountsurvey.h"
+#include "workers/pipeline/approvals.h"
+#include "workers/pipeline/reviewedrun.h"
+#include "workers/pipeline/testedprovider.h"
 #include "workers/team/backendguard.h"
 
 #include <list>
@@ -11,11 +13,13 @@ namespace csis::runs {
 
 /// The root module of an account, in an apply or in `bootstrap`. It holds a lease while it is applied, and
 /// records the account's settings.
-class AccountRoot : public RootRun
+class AccountRoot : public ReviewedRun
 {
 public:
     /// The survey must have written its root module.
-    AccountRoot(RunContext &run, const AccountSurvey &survey, const QString &name);
+    AccountRoot(Checkout &checkout, const Decided &decided, const AccountChange &change, Approvals &approvals,
+                TestedProvider &provider);
+    static RootSteps stepsOf(const Checkout &checkout, const AccountSurvey &survey, const QString &name);
 
     /// An institution may deny budgets, and the project works without one.
     bool hasFailedOnlyAtBudget() const { return m_hasFailedOnlyAtBudget; }
@@ -24,9 +28,6 @@ public:
 
     /// Whether the run has an approval file, and that has no plan for this account.
     bool isUnreviewed() const;
-
-    /// Call if the plan leaves something undone that the record would claim.
-    void withholdRecord() { m_isRecorded = false; }
 
 private:
     Result<QString> workingCopy(const PlannedStep &step) override { return step.process.folder; }
@@ -41,19 +42,22 @@ private:
     QList<gate::Block> networkBlocks() const;
     QList<gate::Block> unverifiedBlocks() const;
 
-    RunContext &m_run;
+    const Decided &m_decided;
+    Approvals &m_approvals;
+    TestedProvider &m_provider;
     const AccountSurvey &m_survey;
     std::list<BackendGuard> m_backends;
     QString m_failureLog;
     bool m_hasFailedOnlyAtBudget = false;
-    bool m_isRecorded = true;
+    bool m_isRecorded;
 };
 
 /// Records the settings that a survey has found in effect, or that its plan has put there.
-Result<void> recordSurvey(RunContext &run, const AccountSurvey &survey, bool hasBudget = true);
+Result<void> recordSurvey(Checkout &checkout, const QString &commit, const AccountSurvey &survey,
+                          bool hasBudget = true);
 
 /// The changes that the plan of a survey makes, by their YAML keys.
-QList<SettingChange> plannedChanges(const RunContext &run, const AccountSurvey &survey);
+QList<SettingChange> plannedChanges(const Checkout &checkout, const AccountSurvey &survey);
 
 /// What to ask an administrator for, after AWS has denied a request with this `cause`.
 Error deniedAccountChange(const QString &cause, bool isOnlyBudget = false);

@@ -28,23 +28,31 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-AccountSurvey::AccountSurvey(RunContext &run, const model::AwsRuntime &runtime, const Options &options)
-    : m_run(run), m_configuration(run.emitted), m_runtime(runtime), m_options(options),
-      m_folder(run.path(u"_bootstrap/"_s + runtime.name)), m_lock(m_folder + u"/bootstrap.lock"_s)
+AccountSurvey::AccountSurvey(const Checkout &checkout, const QString &runtime, const Options &options)
+    : m_checkout(checkout), m_configuration(checkout.sharedEmitted()),
+      m_runtime(*m_configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime)),
+      m_options(options), m_folder(checkout.path(u"_bootstrap/"_s + runtime)),
+      m_lock(m_folder + u"/bootstrap.lock"_s)
 {
 }
 
 Result<void> AccountSurvey::read()
 {
     return process::aside([this] {
-        return m_run.clientOf(m_runtime)
+        return m_checkout.clientOf(m_runtime)
             .and_then([this](const cloud::AwsClient &client) {
                 m_client = client;
                 return readLeftState();
             })
             .and_then([this] { return m_options.removes ? surveyRemoval() : survey(); })
             .and_then([this](const aws::BootstrapInputs &found) { return withBoundaries(found); })
-            .transform([this](const aws::BootstrapInputs &planned) { m_planned = planned; });
+            .transform([this](const aws::BootstrapInputs &planned) { m_planned = planned; })
+            .or_else([this](const Error &error) -> Result<void> {
+                if (!m_options.isShutdown || error.id != "bootstrap.in-use"_L1)
+                    return std::unexpected(error);
+                m_whyAllIsKept = error.message;
+                return {};
+            });
     });
 }
 
@@ -55,7 +63,7 @@ bool AccountSurvey::needsPlan() const
 
 Result<aws::BootstrapInputs> AccountSurvey::locateNeeds() const
 {
-    return verifyAccount(m_run.tree, m_runtime, rootsOf(*m_configuration, m_runtime),
+    return verifyAccount(m_checkout.tree(), m_runtime, rootsOf(*m_configuration, m_runtime),
                          QProcessEnvironment::systemEnvironment())
         .and_then([this](const QString &account) {
             return cloud::defaultSubnetId(*m_client, m_runtime).transform([&](const QString &subnet) {
@@ -70,7 +78,7 @@ Result<aws::BootstrapInputs> AccountSurvey::locateNeeds() const
 
 meta::PreparedAccount AccountSurvey::recorded() const
 {
-    return aws::recordedAccount(*m_configuration, m_run.tree.meta, m_runtime.name);
+    return aws::recordedAccount(*m_configuration, m_checkout.meta(), m_runtime.name);
 }
 
 // It may be all that knows of a resource without tags.
@@ -91,7 +99,7 @@ Result<void> AccountSurvey::readLeftState()
             const process::Command pull{apply.step.program,
                                         {u"state"_s, u"pull"_s},
                                         copy.path(),
-                                        cloud::environmentFor(m_runtime, m_run.target.environment)};
+                                        cloud::environmentFor(m_runtime, m_checkout.environment())};
             return process::output(pull, timeoutMs, error.id).and_then(parse);
         })
         .transform([this](const TofuState &state) { m_leftState = state; })
@@ -246,7 +254,7 @@ Result<void> AccountSurvey::dropUnusedEndpoints(aws::BootstrapInputs &planned)
     return cloud::usersOfEndpoints(*m_client, planned.subnet).transform([&](const QStringList &users) {
         QStringList others = users;
         for (const model::Instance &instance : m_configuration->instances)
-            others.removeAll(meta::instanceId(m_run.tree.meta, instance.name));
+            others.removeAll(meta::instanceId(m_checkout.meta(), instance.name));
         planned.dropsEndpoints = m_options.followsInstances ? others.isEmpty() : users.isEmpty();
         if (!planned.dropsEndpoints) {
             m_keepsEndpointsForOthers = !others.isEmpty();
@@ -261,9 +269,9 @@ Result<void> AccountSurvey::dropUnusedEndpoints(aws::BootstrapInputs &planned)
     });
 }
 
-Result<void> AccountSurvey::write()
+Result<void> AccountSurvey::write(const QList<gate::GuardSanction> &allowed)
 {
-    m_planned.uuid = m_run.emitted->settings.uuid; // the survey ran before it was known
+    m_planned.uuid = m_checkout.emitted().settings.uuid; // the survey ran before it was known
     QDir().mkpath(m_folder);
     m_lock.setStaleLockTime(0);
     if (!m_lock.tryLock())
@@ -284,10 +292,9 @@ Result<void> AccountSurvey::write()
             return files::replaceFile(m_folder + u"/main.tf"_s,
                                       aws::bootstrapRoot(m_planned, m_runtime, module));
         })
-        .and_then([this] {
-            return files::replaceFile(
-                m_folder + u'/' + terraform::guardsFile(),
-                gate::encodeGuards(aws::bootstrapGuards(m_planned, m_run.request.allowedChanges)));
+        .and_then([&] {
+            return files::replaceFile(m_folder + u'/' + terraform::guardsFile(),
+                                      gate::encodeGuards(aws::bootstrapGuards(m_planned, allowed)));
         });
 }
 

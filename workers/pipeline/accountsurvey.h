@@ -3,7 +3,8 @@
 #pragma once
 
 #include "core/aws/accountsettings.h"
-#include "workers/pipeline/runcontext.h"
+#include "core/live/readiness.h"
+#include "workers/pipeline/checkout.h"
 
 #include <QLockFile>
 
@@ -24,7 +25,7 @@ public:
         bool isShutdown = false; ///< the removal keeps endpoints that other projects use
     };
 
-    AccountSurvey(RunContext &run, const model::AwsRuntime &runtime, const Options &options);
+    AccountSurvey(const Checkout &checkout, const QString &runtime, const Options &options);
 
     /// Asks AWS, and changes nothing.
     Result<void> read();
@@ -33,7 +34,7 @@ public:
     bool needsPlan() const;
 
     /// Writes the root module, and keeps other runs out of it from then on.
-    Result<void> write();
+    Result<void> write(const QList<gate::GuardSanction> &allowed);
     /// Call once the plan is applied. From then on, AWS has everything that the state had.
     void deleteState() const;
 
@@ -61,6 +62,8 @@ public:
     const QStringList &remarks() const { return m_remarks; }
     /// Why endpoints that the project no longer needs are kept; empty if none are.
     const QString &whyEndpointsStay() const { return m_whyEndpointsStay; }
+    /// Why the removal of `destroy` keeps everything; empty if it does not.
+    const QString &whyAllIsKept() const { return m_whyAllIsKept; }
     const QString &removedGroup() const { return m_removedGroup; }
 
 private:
@@ -75,7 +78,7 @@ private:
     Result<void> dropUnusedEndpoints(aws::BootstrapInputs &planned);
     void reviewRoles(aws::BootstrapInputs &planned, const aws::BootstrapInputs &all);
 
-    RunContext &m_run;
+    const Checkout &m_checkout;
     const config::ConfigurationPtr m_configuration; ///< it owns m_runtime
     const model::AwsRuntime &m_runtime;
     Options m_options;
@@ -92,6 +95,7 @@ private:
     QStringList m_newBuckets;
     QStringList m_remarks;
     QString m_removedGroup;
+    QString m_whyAllIsKept;
     QString m_whyEndpointsStay;
     bool m_lacksBudget = false;
     bool m_keepsEndpointsForOthers = false;

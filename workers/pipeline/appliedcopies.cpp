@@ -10,21 +10,22 @@
 
 namespace csis::runs {
 
-void keepAppliedCopies(const RunContext &run, const lifecycle::Emission &emission)
+void keepAppliedCopies(const Checkout &checkout, const lifecycle::Emission &emission,
+                       const QStringList &appliedRoots)
 {
-    const bool isSandbox = run.request.target == Target::Sandbox;
-    const auto applied = meta::appliedRoots(run.tree.meta);
+    const bool isSandbox = checkout.request.target == Target::Sandbox;
+    const auto applied = meta::appliedRoots(checkout.meta());
     for (const lifecycle::Root &root : emission.roots) {
-        if (!root.mayApply || !run.progress.roots.contains(root.name) || !applied.contains(root.name))
+        if (!root.mayApply || !appliedRoots.contains(root.name) || !applied.contains(root.name))
             continue;
         const QString folder = lifecycle::appliedCopyFolder(isSandbox, root.name, applied[root.name].run);
         lifecycle::Emission copy;
         copy.files = lifecycle::filesOf(emission, root);
         for (lifecycle::EmittedFile &file : copy.files)
             file.path.replace(0, root.folder.size(), folder);
-        QDir all(run.path(lifecycle::appliedCopyFolder(isSandbox, root.name)));
+        QDir all(checkout.path(lifecycle::appliedCopyFolder(isSandbox, root.name)));
         all.removeRecursively();
-        if (!files::writeEmission(run.request.root, copy))
+        if (!files::writeEmission(checkout.request.root, copy))
             all.removeRecursively();
     }
 }

@@ -17,23 +17,23 @@ namespace csis::runs {
 namespace {
 
 // The history is committed, so the commit hook must accept it.
-QString publicText(const RunContext &run, const QString &text)
+QString publicText(const RunSession &session, const QString &text)
 {
-    const QString concealed = run.conceal(text);
+    const QString concealed = session.conceal(text);
     return secrets::PublicSafe().judge(meta::file::runs, concealed.toUtf8()).isEmpty() ? concealed
                                                                                        : u"(withheld)"_s;
 }
 
-QStringList publicTexts(const RunContext &run, QStringList texts)
+QStringList publicTexts(const RunSession &session, QStringList texts)
 {
     for (QString &text : texts)
-        text = publicText(run, text);
+        text = publicText(session, text);
     texts.removeDuplicates();
     return texts;
 }
 
 // `left` has what the apply has not done, or is null.
-pending::AppliedChange appliedChange(const RunContext &run, const events::PendingItem &listed,
+pending::AppliedChange appliedChange(const RunSession &session, const events::PendingItem &listed,
                                      const events::PendingItem *left)
 {
     pending::AppliedChange change{listed.ref(),
@@ -46,17 +46,19 @@ pending::AppliedChange appliedChange(const RunContext &run, const events::Pendin
             (change.isUnfinished || !left || !left->setting(setting.key)))
             change.keys.append(setting.owner.isEmpty() ? setting.key : setting.owner + u'.' + setting.key);
     }
-    change.keys = publicTexts(run, change.keys);
+    change.keys = publicTexts(session, change.keys);
     return change;
 }
 
 } // namespace
 
-pending::RunOrigin originOf(const RunContext &run)
+pending::RunOrigin originOf(const Checkout &checkout, const Observation &seen,
+                            const lifecycle::RunOptions &options)
 {
     constexpr qsizetype shortCommit = 12; // a whole ID looks like a secret
-    const RunRequest &request = run.request;
-    lifecycle::Author author = authorOf(run.id, run.commit);
+    const RunSession &session = checkout.session;
+    const RunRequest &request = checkout.request;
+    lifecycle::Author author = authorOf(session.id, seen.commit);
     QStringList overlays;
     for (const QString &path : request.overlays) {
         const QString relative = QDir(request.root).relativeFilePath(path);
@@ -73,31 +75,32 @@ pending::RunOrigin originOf(const RunContext &run)
     add("--apply-runtime"_L1, {request.applyRuntime});
     add("--only-builder"_L1, request.onlyBuilders);
     add("--only"_L1, request.only);
-    add("--undeclare"_L1, request.undeclare);
+    add("--undeclare"_L1, options.undeclared);
     const QString ci = qEnvironmentVariable("CI");
     const bool isCi = !ci.isEmpty() && ci != "false"_L1 && ci != "0"_L1;
     if (isCi)
         author.who =
             qEnvironmentVariable("GITHUB_ACTOR", qEnvironmentVariable("GITLAB_USER_LOGIN", author.who));
     return {.at = author.occasion.at,
-            .who = publicText(run, author.who.replace(u'@', u" at "_s)),
+            .who = publicText(session, author.who.replace(u'@', u" at "_s)),
             .isCi = isCi,
-            .commit = run.auditedCommit.left(shortCommit),
-            .overlays = publicTexts(run, overlays),
-            .lifecycles = run.summary.requested,
-            .scope = publicTexts(run, scope)};
+            .commit = seen.auditedCommit.left(shortCommit),
+            .overlays = publicTexts(session, overlays),
+            .lifecycles = request.lifecycleNames(),
+            .scope = publicTexts(session, scope)};
 }
 
-QList<pending::HistoryEntry> accountApplies(const RunContext &run)
+QList<pending::HistoryEntry> accountApplies(const RunSession &session, const RunForecast &forecast,
+                                            const pending::ApplyProgress &progress)
 {
     QList<pending::HistoryEntry> applies;
-    for (const events::PendingItem &account : run.accountForecast) {
-        const bool hasFailed = run.progress.failures.contains(aws::moduleAddress(account.ref()));
-        if (hasFailed || run.progress.roots.contains(account.root))
-            applies.append({.run = run.id,
+    for (const events::PendingItem &account : forecast.accounts) {
+        const bool hasFailed = progress.failures.contains(aws::moduleAddress(account.ref()));
+        if (hasFailed || progress.roots.contains(account.root))
+            applies.append({.run = session.id,
                             .root = account.root,
                             .result = hasFailed ? pending::RunResult::Failed : pending::RunResult::Applied,
-                            .changes = {appliedChange(run, account, hasFailed ? &account : nullptr)}});
+                            .changes = {appliedChange(session, account, hasFailed ? &account : nullptr)}});
     }
     return applies;
 }
@@ -112,10 +115,10 @@ QList<pending::AppliedChange> ApplyAudit::changes(bool hasFailed) const
 {
     runreview::GateReview reader;
     for (const QString &kind : {QString(aws::storagesKind), QString(aws::instancesKind)}) {
-        for (const QString &name : m_context.emitted->names(kind))
+        for (const QString &name : m_checkout.emitted().names(kind))
             reader.addName(kind, name);
     }
-    for (const events::PendingItem &listed : std::as_const(m_context.forecast.items))
+    for (const events::PendingItem &listed : m_decided.forecast.changes.items)
         reader.addName(listed.kind, listed.name);
     QMap<model::ItemRef, runreview::ReviewAction> planned;
     for (const events::Gate &gate : m_gates) {
@@ -125,17 +128,16 @@ QList<pending::AppliedChange> ApplyAudit::changes(bool hasFailed) const
             planned.insert(item.item, std::min(item.action, planned.value(item.item, item.action)));
     }
 
-    const lifecycle::RunOptions options = m_context.options();
-    const pending::PendingChanges pending =
-        pending::pendingChanges(*m_context.emitted, m_context.tree.meta, {&options, m_context.isStopped});
+    const pending::PendingChanges pending = pending::pendingChanges(
+        m_checkout.emitted(), m_checkout.meta(), {&m_decided.options, m_decided.observed.power.isStopped});
     QList<pending::AppliedChange> found;
-    for (const events::PendingItem &listed : std::as_const(m_context.forecast.items)) {
+    for (const events::PendingItem &listed : m_decided.forecast.changes.items) {
         const pending::Pending *left = pending.find(listed.ref());
         const auto action = planned.constFind(listed.ref());
         // No plan shows a policy such as `protect`.
         if (listed.root != m_root || (action == planned.cend() && (left || listed.isEphemeral)))
             continue;
-        pending::AppliedChange &change = found.emplace_back(appliedChange(m_context, listed, left));
+        pending::AppliedChange &change = found.emplace_back(appliedChange(m_checkout.session, listed, left));
         if (action != planned.cend() && *action <= runreview::ReviewAction::Replace &&
             change.verb > pending::Verb::Archive && !listed.isEphemeral)
             change.verb = runreview::verbOfAction(*action);
@@ -163,7 +165,7 @@ QStringList ApplyAudit::allowRules() const
             }
         }
     }
-    return publicTexts(m_context, rules);
+    return publicTexts(m_checkout.session, rules);
 }
 
 pending::HistoryEntry ApplyAudit::describe(RootRun::Status status) const
@@ -172,37 +174,42 @@ pending::HistoryEntry ApplyAudit::describe(RootRun::Status status) const
     pending::RunResult result = Applied;
     if (status == RootRun::Status::Refused)
         result = Blocked;
-    else if (status != RootRun::Status::Ok && m_context.stopped())
+    else if (status != RootRun::Status::Ok && m_checkout.session.stopped())
         result = Stopped;
     else if (status == RootRun::Status::Declined)
         result = Declined;
     else if (status == RootRun::Status::Failed)
         result = Failed;
-    return {m_context.id, m_root, result, originOf(m_context), changes(result == Failed || result == Stopped),
+    return {m_checkout.session.id,
+            m_root,
+            result,
+            originOf(m_checkout, m_decided.observed, m_decided.options),
+            changes(result == Failed || result == Stopped),
             allowRules()};
 }
 
 void ApplyAudit::share(RootRun::Status status)
 {
     pending::HistoryEntry apply = describe(status);
-    const meta::AppliedRoots roots = meta::appliedRoots(m_context.tree.meta);
+    const meta::AppliedRoots roots = meta::appliedRoots(m_checkout.meta());
     // Writing to the backend would put the other clones behind for nothing.
-    if (apply.changes.isEmpty() && roots.value(m_root).run != m_context.id)
+    if (apply.changes.isEmpty() && roots.value(m_root).run != m_checkout.session.id)
         return;
     m_shared = apply;
     if (!roots.contains(m_root))
         return;
-    if (const Result<void> written = m_context.changeRecord(
-            meta::file::applied, [&] { return pending::withApply(m_context.tree.meta, apply); });
+    if (const Result<void> written = m_checkout.changeRecord(
+            meta::file::applied, [&] { return pending::withApply(m_checkout.meta(), apply); });
         !written)
-        m_context.console.say(
+        m_checkout.session.console.say(
             tr("The history of %1 lacks this apply: %2").arg(m_root, written.error().message));
 }
 
-void ApplyAudit::close(RootRun::Status status)
+std::optional<pending::HistoryEntry> ApplyAudit::entry(RootRun::Status status) const
 {
     if (m_shared || (!m_gates.isEmpty() && status != RootRun::Status::Ok))
-        m_context.applies.append(describe(status));
+        return describe(status);
+    return std::nullopt;
 }
 
 } // namespace csis::runs

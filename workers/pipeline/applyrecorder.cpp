@@ -30,14 +30,15 @@ constexpr auto unsavedState = "/errored.tfstate"_L1;
 
 } // namespace
 
-ApplyRecorder::ApplyRecorder(RunContext &context, const lifecycle::Root &root)
-    : m_context(context), m_root(root),
-      m_folder(QDir(context.request.root)
-                   .filePath(targetPath(context.request.target,
+ApplyRecorder::ApplyRecorder(Checkout &checkout, const Observation &seen, const Decisions &decisions,
+                             const lifecycle::Root &root)
+    : m_checkout(checkout), m_decisions(decisions), m_root(root),
+      m_folder(QDir(checkout.request.root)
+                   .filePath(targetPath(checkout.request.target,
                                         u"_private/%1/%2/%3"_s.arg(root.lifecycle, root.name, root.phase)))),
-      m_backend(context, context.inputsOf(root), context.backends, context.request.lockTimeoutSeconds,
-                context.request.migrateState.contains(root.name)),
-      m_commit(context.commit)
+      m_backend(checkout.session, checkout.inputsOf(root), seen.backends, checkout.request.lockTimeoutSeconds,
+                checkout.request.migrateState.contains(root.name)),
+      m_account(seen.accounts.value(root.runtime)), m_commit(seen.commit)
 {
 }
 
@@ -48,11 +49,11 @@ Result<void> ApplyRecorder::lock()
         return {};
     QDir().mkpath(m_folder);
     Result<process::FileLock> lock =
-        process::FileLock::take(m_folder + u"/.csis-apply.lock"_s, m_context.request.recordsTimeoutMs);
+        process::FileLock::take(m_folder + u"/.csis-apply.lock"_s, m_checkout.request.recordsTimeoutMs);
     if (!lock)
-        return failure(lock.error().id,
-                       tr("Another run is still applying %1: %2")
-                           .arg(lifecycle::shownName(*m_context.emitted, m_root.name), lock.error().message));
+        return failure(lock.error().id, tr("Another run is still applying %1: %2")
+                                            .arg(lifecycle::shownName(m_checkout.emitted(), m_root.name),
+                                                 lock.error().message));
     lock->bequeath();
     m_lock.emplace(std::move(*lock));
     return {};
@@ -65,7 +66,7 @@ Result<void> ApplyRecorder::acquire()
 
 Result<void> ApplyRecorder::begin(const QStringList &emptyVolumes)
 {
-    const QStringList lines = QStringList{m_context.summary.runId} + emptyVolumes;
+    const QStringList lines = QStringList{m_checkout.session.id} + emptyVolumes;
     return lock().and_then(
         [&] { return files::replaceFile(m_folder + applyMarker, lines.join(u'\n').toUtf8()); });
 }
@@ -82,9 +83,8 @@ Result<void> ApplyRecorder::recover()
     if (Result<void> locked = acquire(); !locked)
         return locked;
     const auto unlock = qScopeGuard([this] { close(); });
-    m_context.followsKilledApply = true;
     m_commit.clear(); // the checkout may have changed since
-    m_context.console.say(
+    m_checkout.session.console.say(
         tr("%1: the last apply did not finish. Recording what it completed; this run plans the rest.")
             .arg(m_root.name));
     if (const QString unsaved = m_folder + unsavedState; QFile::exists(unsaved)) {
@@ -93,18 +93,18 @@ Result<void> ApplyRecorder::recover()
             return failure(pushed.error().id,
                            tr("The last apply of %1 could not save its state, and saving it failed again: "
                               "%2\nThe only copy is %3. Fix the backend, then run again.")
-                               .arg(lifecycle::shownName(*m_context.emitted, m_root.name),
+                               .arg(lifecycle::shownName(m_checkout.emitted(), m_root.name),
                                     pushed.error().message, unsaved));
         }
-        QFile::rename(unsaved, unsaved + u'.' + m_context.summary.runId);
-        m_context.console.say(
+        QFile::rename(unsaved, unsaved + u'.' + m_checkout.session.id);
+        m_checkout.session.console.say(
             tr("%1: saved the state that the last apply could not write.").arg(m_root.name));
     }
     // The state may have changes of another checkout, which this one must not record as its own. Nor may it
     // share meta-state that a merge has mixed since. In both cases the update from the backend takes over.
     if (m_backend.followsAnotherCheckout() ||
         (m_backend.refresh() && m_backend.view() &&
-         lifecycle::isInconsistent(m_context.tree.meta, m_root, *m_backend.view()))) {
+         lifecycle::isInconsistent(m_checkout.meta(), m_root, *m_backend.view()))) {
         QFile::remove(m_folder + applyMarker);
         return {};
     }
@@ -128,10 +128,10 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
     const qsizetype verb = step.arguments.indexOf(u"validate"_s);
     step.arguments =
         step.arguments.first(verb) + QStringList{u"state"_s} + arguments + step.arguments.sliced(verb + 1);
-    process::Command command = m_context.commandOf(m_root, step);
+    process::Command command = m_checkout.commandOf(m_root, step);
     command.folder = m_folder;
     Result<process::Captured> result;
-    m_context.runner->providers().run(command, [&](const process::Command &one) {
+    m_checkout.session.runner->providers().run(command, [&](const process::Command &one) {
         result = process::capture(one, timeoutMs);
         return result && result->exitCode == 0;
     });
@@ -139,7 +139,7 @@ Result<QByteArray> ApplyRecorder::stateCommand(const QStringList &arguments) con
         return std::unexpected(result.error());
     if (result->exitCode == 0)
         return result->out;
-    return failure(u"state.command"_s, m_context.conceal(QString::fromUtf8(result->err).trimmed()));
+    return failure(u"state.command"_s, m_checkout.session.conceal(QString::fromUtf8(result->err).trimmed()));
 }
 
 std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) const
@@ -159,7 +159,7 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
     const Result<lifecycle::RootState> state = stateCommand({u"pull"_s}).and_then(lifecycle::readRootState);
     if (state)
         return *state;
-    m_context.note(
+    m_checkout.session.note(
         Notice::NotRecorded,
         tr("The IDs of the new resources could not be read, so the next run records them. Cause: %1")
             .arg(state.error().message));
@@ -169,24 +169,24 @@ std::optional<lifecycle::RootState> ApplyRecorder::readState(Outcome outcome) co
 lifecycle::AppliedRun ApplyRecorder::describe(Outcome outcome) const
 {
     lifecycle::AppliedRun applied;
-    applied.occasion = {m_context.summary.runId, recordTime()};
-    applied.launchParams = m_context.emission.launchParams;
+    applied.occasion = {m_checkout.session.id, recordTime()};
+    applied.launchParams = m_decisions.emission.launchParams;
     applied.state = readState(outcome);
     applied.complete = outcome == Outcome::Applied || outcome == Outcome::Unchanged;
     applied.partial = outcome == Outcome::Partial;
     applied.finished = m_finished;
-    applied.isShutdown = m_context.request.isShutdown && !m_context.removals.isEmpty();
+    applied.isShutdown = m_checkout.request.isShutdown && !m_decisions.removals.isEmpty();
     applied.emptyVolumes = QString::fromUtf8(contentsOf(m_folder + applyMarker)).split(u'\n').mid(1);
-    applied.account = m_context.accounts.value(m_root.runtime);
+    applied.account = m_account;
     if (applied.state) {
         QMap<QString, QString> instances;
-        for (const model::Instance &instance : m_context.emitted->instances)
+        for (const model::Instance &instance : m_checkout.emitted().instances)
             instances.insert(instance.name,
                              applied.state->modules.value(aws::moduleAddress(instance.ref())).id);
         // The end of the run reports those that cannot be read.
-        applied.launchScripts = readLaunchScripts(*m_context.emitted, m_context.tree.meta, instances,
-                                                  m_context.target.environment)
-                                    .byId;
+        applied.launchScripts =
+            readLaunchScripts(m_checkout.emitted(), m_checkout.meta(), instances, m_checkout.environment())
+                .byId;
     }
     return applied;
 }
@@ -253,15 +253,15 @@ Result<void> ApplyRecorder::shareBetweenApplies()
     const yaml::Record stored = records.files[meta::file::applied];
     const QString key = u"revoked"_s;
     yaml::Record entry = stored[u"roots"_s][m_root.name];
-    const yaml::Record revoked = meta::appliedRoots(m_context.tree.meta).value(m_root.name).raw[key];
+    const yaml::Record revoked = meta::appliedRoots(m_checkout.meta()).value(m_root.name).raw[key];
     if (!(entry[key] == revoked))
         entry.set(key, revoked);
     const yaml::Record share =
         lifecycle::withNewestAccount(yaml::Record::Map{{u"roots"_s, yaml::Record::Map{{m_root.name, entry}}}},
-                                     stored, m_context.tree.meta, m_root.runtime);
+                                     stored, m_checkout.meta(), m_root.runtime);
     if (share == stored)
         return {};
-    if (lifecycle::positionOf(m_context.tree.meta, m_root, *m_backend.view()) != lifecycle::Position::Current)
+    if (lifecycle::positionOf(m_checkout.meta(), m_root, *m_backend.view()) != lifecycle::Position::Current)
         return failure(u"run.stale"_s, tr("meta-state is not up to date"));
     records.files.set(meta::file::applied, share);
     ++records.revision;
@@ -276,11 +276,12 @@ Result<void> ApplyRecorder::recordPosition()
     const std::optional<lifecycle::BackendView> &view = m_backend.view();
     if (m_backend.isShared() && !view)
         return {};
-    const Result<RecordStore> store = m_context.takeRecords();
-    if (Result<void> read = store.and_then([this](const RecordStore &) { return m_context.reloadRecords(); });
+    const Result<RecordStore> store = m_checkout.takeRecords();
+    if (Result<void> read =
+            store.and_then([this](const RecordStore &) { return m_checkout.reloadRecords(); });
         !read)
         return read;
-    meta::AppliedRoots roots = meta::appliedRoots(m_context.tree.meta);
+    meta::AppliedRoots roots = meta::appliedRoots(m_checkout.meta());
     const meta::AppliedRoot before = roots.value(m_root.name);
     meta::AppliedRoot &now = roots[m_root.name];
     if (view && view->state) {
@@ -292,24 +293,24 @@ Result<void> ApplyRecorder::recordPosition()
     now.revision = view ? view->revision() : 0;
     if (now == before)
         return {};
-    const yaml::Record file = m_context.tree.meta.files.value(meta::file::applied);
-    return m_context.writeRecords(*store, {{meta::file::applied, meta::encodeApplied(roots, file)}})
-        .and_then([this] { return m_context.reloadRecords(); });
+    const yaml::Record file = m_checkout.meta().files.value(meta::file::applied);
+    return m_checkout.writeRecords(*store, {{meta::file::applied, meta::encodeApplied(roots, file)}})
+        .and_then([this] { return m_checkout.reloadRecords(); });
 }
 
 Result<void> ApplyRecorder::recordLocally(const lifecycle::AppliedRun &applied)
 {
-    const Result<RecordStore> store = m_context.takeRecords();
+    const Result<RecordStore> store = m_checkout.takeRecords();
     if (!store)
         return std::unexpected(store.error());
-    if (Result<void> read = m_context.reloadRecords(); !read)
+    if (Result<void> read = m_checkout.reloadRecords(); !read)
         return read;
     const lifecycle::Recorded recorded =
-        lifecycle::recordApplied(*m_context.emitted, m_context.tree.meta, m_root, applied);
+        lifecycle::recordApplied(m_checkout.emitted(), m_checkout.meta(), m_root, applied);
     for (const QString &note : recorded.notes)
-        m_context.console.detail(note);
-    if (Result<void> written = m_context.writeRecords(*store, recorded.files).and_then([this] {
-            return m_context.reloadRecords();
+        m_checkout.session.console.detail(note);
+    if (Result<void> written = m_checkout.writeRecords(*store, recorded.files).and_then([this] {
+            return m_checkout.reloadRecords();
         });
         !written)
         return written;
@@ -322,28 +323,29 @@ Result<void> ApplyRecorder::recordLocally(const lifecycle::AppliedRun &applied)
 
 Result<void> ApplyRecorder::writeReadModel(const RecordStore &store)
 {
-    lifecycle::RunOptions options = m_context.options();
+    lifecycle::RunOptions options = m_decisions.options;
     options.lifecycles = {lifecycle::Lifecycle::Storage};
     const lifecycle::Emission emission =
-        lifecycle::emitTree(*m_context.emitted, m_context.tree.meta, options);
+        lifecycle::emitTree(m_checkout.emitted(), m_checkout.meta(), options);
     const lifecycle::EmittedFile *file = emission.file(u"meta-state/storage.yaml"_s);
-    return file ? m_context.writeRecords(store, {{meta::file::storage, file->bytes}}) : Result<void>();
+    return file ? m_checkout.writeRecords(store, {{meta::file::storage, file->bytes}}) : Result<void>();
 }
 
 void ApplyRecorder::announceResources(const lifecycle::RootState &state) const
 {
-    const config::Configuration &configuration = *m_context.emitted;
+    const config::Configuration &configuration = m_checkout.emitted();
     events::Resources found{m_root.name, {}};
     const auto add = [&](const model::Item &item, const QString &part) {
         const lifecycle::StateMachine module = state.modules.value(aws::moduleAddress(item.ref()));
         if (const QString id = module.parts.value(part); !id.isEmpty())
-            found.resources.append({item.kind.chopped(1), item.name, m_context.conceal(id), module.address});
+            found.resources.append(
+                {item.kind.chopped(1), item.name, m_checkout.session.conceal(id), module.address});
     };
     for (const model::Storage &storage : configuration.storages)
         add(storage, aws::dataAddress(lifecycle::storageFacts(configuration, storage).value(u"type"_s)));
     for (const model::Instance &instance : configuration.instances)
         add(instance, u"aws_instance.this"_s);
-    m_context.events.send(found);
+    m_checkout.session.events.send(found);
 }
 
 } // namespace csis::runs

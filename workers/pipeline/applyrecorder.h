@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/recording.h"
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/decisions.h"
 #include "workers/team/backendguard.h"
 
 namespace csis::runs {
@@ -21,7 +21,8 @@ public:
         Partial,    ///< the apply failed or was killed
     };
 
-    ApplyRecorder(RunContext &context, const lifecycle::Root &root);
+    ApplyRecorder(Checkout &checkout, const Observation &seen, const Decisions &decisions,
+                  const lifecycle::Root &root);
 
     BackendGuard &backend() { return m_backend; }
     /// Whether an earlier apply in this checkout has not recorded its result.
@@ -41,6 +42,8 @@ public:
     Result<void> recordPass();
     /// Adds the revocations and the account to the backend's records, for a root module that was not applied.
     Result<void> shareBetweenApplies();
+    /// For an account that STS did not confirm until after the approval.
+    void setAccount(const QString &account) { m_account = account; }
     /// The items that a partial apply has finished.
     void setFinished(const QSet<model::ItemRef> &items) { m_finished = items; }
     /// Records the result of an apply that an earlier run did not finish, after saving a state that it could
@@ -60,13 +63,15 @@ private:
     Result<void> writeReadModel(const RecordStore &store);
     void announceResources(const lifecycle::RootState &state) const;
 
-    RunContext &m_context;
+    Checkout &m_checkout;
+    const Decisions &m_decisions;
     const lifecycle::Root &m_root;
     QString m_folder; ///< the working copy
     std::optional<process::FileLock> m_lock;
     BackendGuard m_backend;
     QSet<model::ItemRef> m_finished;
     std::optional<lifecycle::RootState> m_state;
+    QString m_account;
     QString m_commit; ///< of the configuration that was applied
 };
 

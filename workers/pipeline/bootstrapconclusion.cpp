@@ -16,23 +16,26 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-BootstrapConclusion::BootstrapConclusion(RunContext &run, const AccountSurvey &survey)
-    : m_run(run), m_survey(survey), m_remarks(survey.remarks())
+BootstrapConclusion::BootstrapConclusion(Checkout &checkout, const AccountSurvey &survey)
+    : m_checkout(checkout), m_survey(survey), m_remarks(survey.remarks())
 {
 }
 
-Result<QString> BootstrapConclusion::conclude(bool hasChanges, bool hasFailedAtBudget)
+Result<QString> BootstrapConclusion::conclude(const Outcome &outcome)
 {
-    if (hasFailedAtBudget)
+    const bool hasChanges = outcome.hasChanges;
+    if (!m_survey.whyAllIsKept().isEmpty())
+        return tr("What bootstrap created is kept. %1").arg(m_survey.whyAllIsKept());
+    if (outcome.hasFailedAtBudget)
         m_remarks.append(tr("AWS rejected the change of the budget, so do not rely on its mail. "
                             "Everything else was applied."));
     if (m_survey.options().removes)
         return finishRemoval(hasChanges).transform([this](const QString &text) {
             return (QStringList{text} + m_remarks).join(u'\n');
         });
-    if (!m_run.request.applies())
+    if (!m_checkout.request.applies())
         return describePreparation(hasChanges);
-    return m_run.saveFirstKeys().and_then([this] { return declareClientGroup(); }).transform([&] {
+    return m_checkout.saveFirstKeys().and_then([this] { return declareClientGroup(); }).transform([&] {
         return describePreparation(hasChanges);
     });
 }
@@ -44,7 +47,7 @@ QString BootstrapConclusion::describePreparation(bool changes)
         unread.isEmpty() ? QString() : u' ' + tr("Not checked: %1.").arg(unread.join(u"; "_s));
     const QString nothingMissing =
         unchecked.isEmpty() ? tr("Nothing is missing.") : tr("Nothing is missing, as far as it was checked.");
-    if (!m_run.request.applies())
+    if (!m_checkout.request.applies())
         return (changes ? tr("Nothing was applied.") : nothingMissing) + unchecked;
 
     // What bootstrap cannot fix, such as a quota, still keeps the account from being ready.
@@ -52,7 +55,7 @@ QString BootstrapConclusion::describePreparation(bool changes)
         process::aside([this] { return cloud::checkReadiness(m_survey.client(), m_survey.needs()); });
     for (const live::Shortfall &shortfall : readiness.shortfalls) {
         if (!shortfall.isWarning && !shortfall.needsBootstrap())
-            m_remarks.append(m_run.conceal(shortfall.message));
+            m_remarks.append(m_checkout.session.conceal(shortfall.message));
     }
     if (!m_remarks.isEmpty())
         return (changes ? tr("bootstrap has finished, but this is left:")
@@ -68,14 +71,15 @@ Result<QString> BootstrapConclusion::finishRemoval(bool changes)
     const aws::BootstrapInputs &kept = m_survey.planned();
     if (!m_survey.needsPlan())
         return tr("Nothing was removed: no resource has the tags of this project's bootstrap.");
-    if (!m_run.request.applies())
+    if (!m_checkout.request.applies())
         return tr("Nothing was applied.");
     QStringList groups = aws::viewOf(m_survey.runtime()).additionalGroups;
     if (changes && groups.removeAll(m_survey.removedGroup()) > 0) {
         if (m_survey.options().isShutdown)
-            m_run.note(Notice::Preparation,
-                       tr("Before you deploy this project again, remove %1 from addl_security_groups in %2.")
-                           .arg(m_survey.removedGroup(), m_survey.runtime().file));
+            m_checkout.session.note(
+                Notice::Preparation,
+                tr("Before you deploy this project again, remove %1 from addl_security_groups in %2.")
+                    .arg(m_survey.removedGroup(), m_survey.runtime().file));
         else if (const Result<void> saved = saveClientGroups(groups); !saved)
             return failure(saved.error().id,
                            tr("Remove %1 from addl_security_groups in %2 yourself: %3")
@@ -94,13 +98,13 @@ Result<QString> BootstrapConclusion::finishRemoval(bool changes)
 
 Result<void> BootstrapConclusion::saveClientGroups(const QStringList &groups) const
 {
-    const QByteArray before = m_run.tree.texts.value(m_survey.runtime().file);
-    config::ProjectEdit file(m_run.tree.loaded(), m_run.tree.texts);
+    const QByteArray before = m_checkout.tree().texts.value(m_survey.runtime().file);
+    config::ProjectEdit file(m_checkout.tree().loaded(), m_checkout.tree().texts);
     const config::Place key = file.entry(m_survey.runtime().ref()) / u"networking" / u"addl_security_groups";
     groups.isEmpty() ? file.remove(key) : file.setList(key, groups);
     return file.contents(m_survey.runtime().file)
         .and_then([&](const QByteArray &bytes) {
-            return files::saveDocument(QDir(m_run.request.root).filePath(m_survey.runtime().file), bytes,
+            return files::saveDocument(QDir(m_checkout.request.root).filePath(m_survey.runtime().file), bytes,
                                        sha256Hex(before));
         })
         .transform([](const QString &) {});
@@ -120,8 +124,9 @@ Result<void> BootstrapConclusion::declareClientGroup() const
     if (!saved)
         return failure(saved.error().id, tr("Add %1 to addl_security_groups in %2 yourself: %3")
                                              .arg(*group, m_survey.runtime().file, saved.error().message));
-    m_run.note(Notice::Preparation,
-               tr("Added %1 to addl_security_groups in %2.").arg(*group, m_survey.runtime().file));
+    m_checkout.session.note(
+        Notice::Preparation,
+        tr("Added %1 to addl_security_groups in %2.").arg(*group, m_survey.runtime().file));
     return {};
 }
 

@@ -11,10 +11,16 @@ namespace csis::runs {
 class BootstrapConclusion
 {
 public:
-    BootstrapConclusion(RunContext &run, const AccountSurvey &survey);
+    BootstrapConclusion(Checkout &checkout, const AccountSurvey &survey);
 
-    /// The closing lines. `hasFailedAtBudget` says that everything but the budget was applied.
-    Result<QString> conclude(bool hasChanges, bool hasFailedAtBudget);
+    struct Outcome
+    {
+        bool hasChanges = false;
+        bool hasFailedAtBudget = false; ///< everything else was applied
+    };
+
+    /// The closing lines.
+    Result<QString> conclude(const Outcome &outcome);
 
 private:
     QString describePreparation(bool changes);
@@ -22,7 +28,7 @@ private:
     Result<void> saveClientGroups(const QStringList &groups) const;
     Result<void> declareClientGroup() const;
 
-    RunContext &m_run;
+    Checkout &m_checkout;
     const AccountSurvey &m_survey;
     QStringList m_remarks; ///< what is left to do afterward
 };

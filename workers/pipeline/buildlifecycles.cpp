@@ -24,10 +24,11 @@ struct Releases
     QList<operations::ReleaseTags> tags;
 };
 
-Result<operations::ReleasePlan> dueReleases(const RunContext &context, const QString &runtime)
+Result<operations::ReleasePlan> dueReleases(const Checkout &checkout, const QString &runtime)
 {
-    return recordsForRelease(context.tree).transform([&](const meta::MetaState &records) {
-        return operations::planReleases(*context.tree.configuration, records, runtime, context.id);
+    return recordsForRelease(checkout.tree()).transform([&](const meta::MetaState &records) {
+        return operations::planReleases(*checkout.tree().configuration, records, runtime,
+                                        checkout.session.id);
     });
 }
 
@@ -37,10 +38,10 @@ QString releaseText(const operations::Release &release)
         .arg(buildLabel({release.build, release.image, release.runtime}), release.model);
 }
 
-Result<void> report(const RunContext &context, const CommandAnswer &answer)
+Result<void> report(const Checkout &checkout, const CommandAnswer &answer)
 {
     for (const QString &line : answer.out)
-        context.note(Notice::Builds, line);
+        checkout.session.note(Notice::Builds, line);
     return answer.exit == 0 ? Result<void>() : failure(u"run.side-effect"_s, answer.err.join(u'\n'));
 }
 
@@ -48,14 +49,15 @@ Result<void> report(const RunContext &context, const CommandAnswer &answer)
 class ReleaseRun : public EffectsRun
 {
 public:
-    explicit ReleaseRun(RunContext &context) : EffectsRun(context, Lifecycle::Release) {}
+    explicit ReleaseRun(Checkout &checkout) : EffectsRun(checkout, Lifecycle::Release) {}
 
     const Releases &releases() const { return m_releases; }
 
 protected:
     Result<Effects> listEffects() override
     {
-        const Result<operations::ReleasePlan> plan = dueReleases(m_context, m_context.request.runtimeScope());
+        const Result<operations::ReleasePlan> plan =
+            dueReleases(m_checkout, m_checkout.request.runtimeScope());
         if (!plan)
             return std::unexpected(plan.error());
         m_releases = {*plan, {}};
@@ -88,8 +90,8 @@ protected:
         Result<void> done;
         for (const operations::Release &one : std::as_const(m_releases.plan.releases)) {
             done = done.and_then([&] {
-                return report(m_context, changeRecords(m_context.tree, m_context.request.root,
-                                                       {m_context.id, recordTime()}, releaseWork(one)));
+                return report(m_checkout, changeRecords(m_checkout.treeToUpdate(), m_checkout.request.root,
+                                                        {m_session.id, recordTime()}, releaseWork(one)));
             });
         }
         for (const operations::ReleaseTags &one : std::as_const(m_releases.tags))
@@ -98,20 +100,20 @@ protected:
     }
 
 private:
-    const config::Configuration &configuration() const { return *m_context.tree.configuration; }
+    const config::Configuration &configuration() const { return *m_checkout.tree().configuration; }
 
     Result<cloud::AwsClient> client(const QString &runtime) const
     {
-        return imageClient(m_context.tree, runtime, m_context.target.environment);
+        return imageClient(m_checkout.tree(), runtime, m_checkout.environment());
     }
 
     Result<void> listTags(const QString &runtime)
     {
-        if (!m_context.request.runtimeScope().isEmpty() && runtime != m_context.request.runtimeScope())
+        if (!m_checkout.request.runtimeScope().isEmpty() && runtime != m_checkout.request.runtimeScope())
             return {};
         const auto images = process::aside([&] {
             return client(runtime).and_then([&](const cloud::AwsClient &aws) {
-                return aws.stoppedBy(m_context.stopSource.get_token()).ownImages();
+                return aws.stoppedBy(m_session.stopSource.get_token()).ownImages();
             });
         });
         return images.transform([&](const QList<live::OwnImage> &all) {
@@ -145,15 +147,15 @@ private:
 class RetentionRun : public EffectsRun
 {
 public:
-    RetentionRun(RunContext &context, std::optional<Releases> planned)
-        : EffectsRun(context, Lifecycle::Retention), m_planned(std::move(planned))
+    RetentionRun(Checkout &checkout, Approvals &approvals, std::optional<Releases> planned)
+        : EffectsRun(checkout, Lifecycle::Retention), m_approvals(approvals), m_planned(std::move(planned))
     {
     }
 
 protected:
     Result<Effects> listEffects() override
     {
-        LoadedTree tree = m_context.tree;
+        LoadedTree tree = m_checkout.tree();
         QStringList untagged;
         if (m_planned) {
             tree.meta = m_planned->plan.records;
@@ -162,17 +164,17 @@ protected:
                     untagged.append(one.build);
             }
         }
-        m_disposer = std::make_unique<BuildDisposer>(tree, m_context.target.environment);
+        m_disposer = std::make_unique<BuildDisposer>(tree, m_checkout.environment());
         const Result<operations::DisposalPlan> plan = process::aside([&] {
-            return m_disposer->plan({{}, m_context.request.runtimeScope(), false, true}, untagged,
-                                    m_context.stopSource.get_token());
+            return m_disposer->plan({{}, m_checkout.request.runtimeScope(), false, true}, untagged,
+                                    m_session.stopSource.get_token());
         });
         if (!plan)
             return std::unexpected(plan.error());
         m_builds = plan->builds;
         Effects effects{{}, plan->notes};
         for (const operations::Disposable &build : std::as_const(m_builds)) {
-            if (const Result<void> account = m_context.checkAccount(build.runtime, {name()}); !account)
+            if (const Result<void> account = m_approvals.checkAccount(build.runtime, name()); !account)
                 return std::unexpected(account.error());
             const std::optional<live::OwnImage> ami = m_disposer->image(build);
             const QString label = buildLabel(build);
@@ -194,16 +196,17 @@ protected:
     Result<void> applyEffects() override
     {
         for (const operations::Disposable &build : std::as_const(m_builds)) {
-            if (m_context.stopped())
+            if (m_session.stopped())
                 return failure(u"run.stopped"_s, tr("stopped"));
-            const auto remove = [&] { return m_disposer->remove(build, m_context.id); };
-            if (Result<void> removed = report(m_context, process::aside(remove)); !removed)
+            const auto remove = [&] { return m_disposer->remove(build, m_session.id); };
+            if (Result<void> removed = report(m_checkout, process::aside(remove)); !removed)
                 return removed;
         }
         return {};
     }
 
 private:
+    Approvals &m_approvals;
     std::optional<Releases> m_planned;
     std::unique_ptr<BuildDisposer> m_disposer;
     QList<operations::Disposable> m_builds;
@@ -218,104 +221,106 @@ bool isDeclared(const config::Configuration &configuration, Lifecycle lifecycle)
            std::ranges::any_of(configuration.images, [](const auto &one) { return one.release.isMapping(); });
 }
 
-bool isActive(const RunContext &context, Lifecycle lifecycle)
+bool isActive(const Checkout &checkout, Lifecycle lifecycle)
 {
-    const config::Configuration &configuration = *context.tree.configuration;
-    return context.request.lifecycles.contains(lifecycle) && configuration.settings.config.bakeImages &&
+    const config::Configuration &configuration = *checkout.tree().configuration;
+    return checkout.request.lifecycles.contains(lifecycle) && configuration.settings.config.bakeImages &&
            isDeclared(configuration, lifecycle);
 }
 
 // A run of all lifecycles is quiet about those that the project does not use.
-void explainInactive(RunContext &context, Lifecycle lifecycle)
+void explainInactive(const Checkout &checkout, Applied &applied, Lifecycle lifecycle)
 {
-    const RunRequest &request = context.request;
-    const bool declared = isDeclared(*context.tree.configuration, lifecycle);
-    if (!request.lifecycles.contains(lifecycle) || isActive(context, lifecycle) ||
+    const RunRequest &request = checkout.request;
+    const bool declared = isDeclared(*checkout.tree().configuration, lifecycle);
+    if (!request.lifecycles.contains(lifecycle) || isActive(checkout, lifecycle) ||
         (!declared && request.lifecycles == lifecycle::allLifecycles()))
         return;
     const bool releases = lifecycle == Lifecycle::Release;
     QStringList parts{releases ? tr("warning: release is skipped, and no build is released.")
                                : tr("warning: retention is skipped, and no build is deleted.")};
-    if (!context.tree.configuration->settings.config.bakeImages)
+    if (!checkout.tree().configuration->settings.config.bakeImages)
         parts.append(tr("To turn it on, set `bake_images: true` under `config` in cfg/_config.yml."));
     if (!declared)
         parts.append(releases ? tr("No image has the key `release`.")
                               : tr("No image has the key `retention`, and no runtime has `retention_keep`."));
-    context.note(Notice::Builds, parts.join(u' '));
-    context.summary.apply.insert(lifecycle::lifecycleName(lifecycle), ApplyOutcome::Skipped);
+    checkout.session.note(Notice::Builds, parts.join(u' '));
+    applied.outcomes.insert(lifecycle::lifecycleName(lifecycle), ApplyOutcome::Skipped);
 }
 
 // A dry run contacts nothing, so a real run may keep more builds than this lists.
-StageResult listWithoutAws(RunContext &context)
+StageResult listWithoutAws(const Checkout &checkout, Applied &applied)
 {
-    const QString runtime = context.request.runtimeScope();
-    meta::MetaState records = context.tree.meta;
+    const QString runtime = checkout.request.runtimeScope();
+    meta::MetaState records = checkout.meta();
     QStringList lines;
-    if (isActive(context, Lifecycle::Release)) {
-        const Result<operations::ReleasePlan> plan = dueReleases(context, runtime);
+    if (isActive(checkout, Lifecycle::Release)) {
+        const Result<operations::ReleasePlan> plan = dueReleases(checkout, runtime);
         if (!plan)
-            return context.report(plan.error());
+            return checkout.session.report(plan.error());
         records = plan->records;
         lines += plan->notes;
         for (const operations::Release &one : plan->releases)
             lines.append(tr("would release %1 for %2")
                              .arg(buildLabel({one.build, one.image, one.runtime}), one.model));
-        context.summary.apply.insert(u"release"_s, ApplyOutcome::DryRun);
+        applied.outcomes.insert(u"release"_s, ApplyOutcome::DryRun);
     }
-    if (isActive(context, Lifecycle::Retention)) {
+    if (isActive(checkout, Lifecycle::Retention)) {
         const operations::DisposalPlan plan =
-            operations::planDisposal(*context.tree.configuration, records, {{}, runtime, false, true})
+            operations::planDisposal(*checkout.tree().configuration, records, {{}, runtime, false, true})
                 .value_or(operations::DisposalPlan());
         lines += plan.notes;
         for (const operations::Disposable &build : plan.builds)
             lines.append(tr("would dispose %1, unless it is in use in AWS").arg(buildLabel(build)));
-        context.summary.apply.insert(u"retention"_s, ApplyOutcome::DryRun);
+        applied.outcomes.insert(u"retention"_s, ApplyOutcome::DryRun);
     }
     for (const QString &line : std::as_const(lines))
-        context.note(Notice::Builds, line);
+        checkout.session.note(Notice::Builds, line);
     return StageResult::Done;
 }
 
-StageResult finish(RunContext &context, EffectsRun &run)
+StageResult finish(const Checkout &checkout, Applied &applied, EffectsRun &run)
 {
     const bool ok = run.run() == RootRun::Status::Ok;
-    if (!context.request.stopsAtGate())
-        context.summary.apply.insert(run.name(), ok ? ApplyOutcome::Executed : ApplyOutcome::Failed);
-    return ok ? StageResult::Done : context.fail(tr("Apply failed for lifecycle %1").arg(run.name()));
+    run.addReviewedPlan(applied.plans);
+    if (!checkout.request.stopsAtGate())
+        applied.outcomes.insert(run.name(), ok ? ApplyOutcome::Executed : ApplyOutcome::Failed);
+    return ok ? StageResult::Done
+              : checkout.session.fail(tr("Apply failed for lifecycle %1").arg(run.name()));
 }
 
 } // namespace
 
-QList<events::Step> buildLifecycleSteps(const RunContext &context)
+QList<events::Step> buildLifecycleSteps(const Checkout &checkout)
 {
     QList<events::Step> steps;
     for (const Lifecycle one : {Lifecycle::Release, Lifecycle::Retention}) {
-        if (context.request.plans() && isActive(context, one))
+        if (checkout.request.plans() && isActive(checkout, one))
             steps += EffectsRun::stepsOf(one).announced();
     }
     return steps;
 }
 
-StageResult runBuildLifecycles(RunContext &context)
+StageResult runBuildLifecycles(Checkout &checkout, Approvals &approvals, Applied &applied)
 {
-    if (!context.request.plans() && !context.request.listsCommands())
+    if (!checkout.request.plans() && !checkout.request.listsCommands())
         return StageResult::Done;
-    explainInactive(context, Lifecycle::Release);
-    explainInactive(context, Lifecycle::Retention);
-    if (context.request.isDryRun())
-        return listWithoutAws(context);
+    explainInactive(checkout, applied, Lifecycle::Release);
+    explainInactive(checkout, applied, Lifecycle::Retention);
+    if (checkout.request.isDryRun())
+        return listWithoutAws(checkout, applied);
     std::optional<Releases> planned;
-    if (isActive(context, Lifecycle::Release)) {
-        ReleaseRun run(context);
-        if (const StageResult result = finish(context, run); result != StageResult::Done)
+    if (isActive(checkout, Lifecycle::Release)) {
+        ReleaseRun run(checkout);
+        if (const StageResult result = finish(checkout, applied, run); result != StageResult::Done)
             return result;
-        if (context.request.stopsAtGate())
+        if (checkout.request.stopsAtGate())
             planned = run.releases();
     }
-    if (!isActive(context, Lifecycle::Retention))
+    if (!isActive(checkout, Lifecycle::Retention))
         return StageResult::Done;
-    RetentionRun run(context, planned);
-    return finish(context, run);
+    RetentionRun run(checkout, approvals, planned);
+    return finish(checkout, applied, run);
 }
 
 } // namespace csis::runs

@@ -5,7 +5,6 @@
 #include "core/base/remedies.h"
 #include "core/events/codec.h"
 #include "core/runreview/approval.h"
-#include "workers/pipeline/reviewfile.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -38,21 +37,21 @@ RootSteps EffectsRun::stepsOf(lifecycle::Lifecycle lifecycle)
     return steps;
 }
 
-EffectsRun::EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle)
-    : RootRun(context, stepsOf(lifecycle)), m_context(context)
+EffectsRun::EffectsRun(Checkout &checkout, lifecycle::Lifecycle lifecycle)
+    : ReviewedRun(checkout, stepsOf(lifecycle))
 {
-    if (context.request.stopsAtGate())
+    if (checkout.request.stopsAtGate())
         m_steps.steps.removeLast();
 }
 
 Result<EffectsRun::Effects> EffectsRun::currentEffects()
 {
-    return m_context.reloadRecords()
+    return m_checkout.reloadRecords()
         .and_then([this] { return listEffects(); })
         .transform([this](Effects all) {
             for (events::SideEffect &effect : all.list) {
                 effect.step = events::reportedName(effect.kind) + u':' + effect.item.name;
-                effect.text = m_context.conceal(effect.text);
+                effect.text = m_session.conceal(effect.text);
             }
             return all;
         });
@@ -63,10 +62,10 @@ Result<void> EffectsRun::writePlan()
     return currentEffects().and_then([this](const Effects &effects) {
         m_planned = effects.list;
         for (const QString &note : effects.notes)
-            m_context.note(Notice::Builds, note);
+            m_session.note(Notice::Builds, note);
         for (const events::SideEffect &effect : effects.list)
-            m_context.console.detail(u"%1: %2"_s.arg(name(), effect.text));
-        return m_context.folder->write(m_steps.planFile, planText(m_planned));
+            m_session.console.detail(u"%1: %2"_s.arg(name(), effect.text));
+        return m_session.folder->write(m_steps.planFile, planText(m_planned));
     });
 }
 
@@ -77,7 +76,7 @@ Result<void> EffectsRun::beforeStep(PlannedStep &step)
                                   : kind == StepKind::Apply ? applyEffects()
                                                             : Result<void>();
         return done.transform([] { return 0; }).transform_error([this](const Error &error) {
-            const auto conceal = [this](const QString &text) { return m_context.conceal(text); };
+            const auto conceal = [this](const QString &text) { return m_session.conceal(text); };
             return Error{error.id, conceal(error.message), {}, concealedAdvice(adviceOf(error), conceal)};
         });
     };
@@ -103,16 +102,15 @@ QList<gate::Block> EffectsRun::reviewPlan()
 {
     if (!hasChanges())
         return {};
-    const QString key = reviewKey(m_context, m_steps.parent.id);
     const gate::PlanTerms terms = approvalTerms().value_or(gate::PlanTerms());
-    m_context.plannedTerms.roots.insert(key, terms);
-    const std::optional<gate::ReviewedPlans> &approved = m_context.request.approved;
-    return approved ? runreview::approvalBlocks({approved->planOf(key)}, {terms}) : QList<gate::Block>();
+    setReviewedPlan(terms);
+    const std::optional<gate::ReviewedPlans> &approved = m_checkout.request.approved;
+    return approved ? runreview::approvalBlocks({approved->planOf(key())}, {terms}) : QList<gate::Block>();
 }
 
 Result<void> EffectsRun::checkStillCurrent()
 {
-    return checkUnedited(m_context.tree, m_context.request.overlays, name())
+    return checkUnedited(m_checkout.tree(), m_checkout.request.overlays, name())
         .and_then([this] { return currentEffects(); })
         .and_then([this](const Effects &now) -> Result<void> {
             if (planText(now.list) == planText(m_planned))

@@ -2,19 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/reviewedrun.h"
 
 namespace csis::runs {
 
 /// A lifecycle that has side effects but no root module. The list of side effects is its plan, which is
 /// reviewed and approved like any other, and made again after the approval.
-class EffectsRun : public RootRun
+class EffectsRun : public ReviewedRun
 {
 public:
     /// Its steps, for the event `plan-of-run`.
     static RootSteps stepsOf(lifecycle::Lifecycle lifecycle);
 
-    EffectsRun(RunContext &context, lifecycle::Lifecycle lifecycle);
+    EffectsRun(Checkout &checkout, lifecycle::Lifecycle lifecycle);
 
 protected:
     struct Effects
@@ -28,10 +28,8 @@ protected:
     /// Carries out what listEffects() last returned.
     virtual Result<void> applyEffects() = 0;
 
-    RunContext &m_context;
-
 private:
-    Result<QString> workingCopy(const PlannedStep &) final { return m_context.folder->path(); }
+    Result<QString> workingCopy(const PlannedStep &) final { return m_session.folder->path(); }
     Result<void> beforeStep(PlannedStep &step) final;
     Result<void> afterStep(const PlannedStep &step, const process::Outcome &outcome) final;
     void readGateResult(const process::Outcome &outcome) final;

@@ -20,13 +20,13 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-bool recordsUseOf(const RunContext &run, const lifecycle::Root &root)
+bool recordsUseOf(const Checkout &checkout, const lifecycle::Root &root)
 {
-    const meta::MetaState &meta = run.tree.meta;
+    const meta::MetaState &meta = checkout.meta();
     return meta::appliedRoots(meta).value(root.name).raw[aws::unfinishedKey].boolean() ||
            std::ranges::any_of(lifecycle::deployedItems(meta), [&](const model::ItemRef &item) {
                return item.kind == lifecycle::itemKindOf(root) &&
-                      lifecycle::rootOfItem(*run.emitted, meta, item) == root.name;
+                      lifecycle::rootOfItem(checkout.emitted(), meta, item) == root.name;
            });
 }
 
@@ -84,31 +84,31 @@ struct EstateSearch
 
 } // namespace
 
-StageResult checkEstateOwners(RunContext &run)
+StageResult checkEstateOwners(const Checkout &checkout, Observation &seen)
 {
-    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
+    for (const lifecycle::Root &root : std::as_const(seen.emission.roots)) {
         const QString estate = terraform::estateAt(root.location);
-        if (estate.isEmpty() || run.accounts.value(root.runtime).isEmpty() ||
-            run.request.adopted.removeAll(estate) > 0 || recordsUseOf(run, root))
+        if (estate.isEmpty() || seen.accounts.value(root.runtime).isEmpty() ||
+            seen.adopted.removeAll(estate) > 0 || recordsUseOf(checkout, root))
             continue;
         const auto &runtime =
-            *run.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
+            *checkout.emitted().builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
         const Result<QStringList> ids = process::aside([&] {
-            return run.clientOf(runtime).and_then([&](const cloud::AwsClient &client) {
-                return EstateSearch{*run.emitted, root, client}.run();
+            return checkout.clientOf(runtime).and_then([&](const cloud::AwsClient &client) {
+                return EstateSearch{checkout.emitted(), root, client}.run();
             });
         });
         if (!ids)
-            return run.report(ids.error());
+            return checkout.session.report(ids.error());
         if (ids->isEmpty())
             continue;
         const Remedy adopt = Remedy::runAgain(tr("Use that estate anyway"), {u"--adopt"_s, estate});
-        return run.block(lifecycle::namesakeBlock(
-            run.conceal(
+        return checkout.session.block(lifecycle::namesakeBlock(
+            checkout.session.conceal(
                 tr("The estate %1 belongs to another project, or to an apply that meta-state does not "
                    "record. It has %2.")
                     .arg(estate, ids->first())),
-            run.request.isShutdown ? QList<Remedy>() : QList{adopt}));
+            checkout.request.isShutdown ? QList<Remedy>() : QList{adopt}));
     }
     return StageResult::Done;
 }

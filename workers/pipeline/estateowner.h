@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/observation.h"
 
 namespace csis::runs {
 
 /// Stops if the estate of a stateless root module has resources although meta-state records none. They are
 /// those of another project with the same ID, or of an apply that this checkout has not pulled.
-StageResult checkEstateOwners(RunContext &run);
+StageResult checkEstateOwners(const Checkout &checkout, Observation &seen);
 
 } // namespace csis::runs

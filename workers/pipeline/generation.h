@@ -2,39 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/aliaspool.h"
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/decisions.h"
 
 namespace csis::runs {
 
-/// The generated files of a run, and the steps that follow from them.
-class Generation
-{
-public:
-    explicit Generation(RunContext &run) : m_run(run) {}
+// The generated files of a run, and the steps that follow from them.
 
-    /// Generates the files in memory and announces the steps. Meta-state stays locked until write().
-    StageResult prepare();
-    StageResult write();
-    /// For a run that ended between those two.
-    void unlock() { m_records.reset(); }
-    StageResult checkTools();
-    StageResult validateFiles();
-    StageResult regenerate();
-    /// Unlocks meta-state, and returns the aliases that no instance has used to the pool.
-    void close();
-    const QList<PlannedRoot> &roots() const { return m_roots; }
-
-private:
-    void drawAliases(lifecycle::RunOptions &options);
-    void listSteps();
-    void keepUnchangedFiles();
-
-    RunContext &m_run;
-    const RunRequest &m_request = m_run.request;
-    std::unique_ptr<RecordStore> m_records;
-    QList<PlannedRoot> m_roots;
-    QList<operations::DrawnAlias> m_drawnAliases;
-};
+/// Generates the files, announces the steps and writes the files. Meta-state is locked meanwhile.
+StageResult generate(Checkout &checkout, const PowerStates &power, Decisions &decisions);
+StageResult checkTools(const Checkout &checkout, const QList<lifecycle::Root> &roots);
+/// Has OpenTofu format and validate the files, in a run that does not plan.
+StageResult validateFiles(const Checkout &checkout, Decisions &decisions);
+/// Brings the files up to date after an apply.
+StageResult regenerate(Checkout &checkout, const Decided &decided, const QStringList &appliedRoots);
+/// Returns the aliases that no instance has used to the pool.
+void returnAliases(const Checkout &checkout, const QList<operations::DrawnAlias> &drawn);
 
 } // namespace csis::runs

@@ -11,41 +11,47 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-QList<lifecycle::Block> unprovenGrantBlocks(const RunContext &run, const AccountSurvey &survey)
+StageResult reviewGrants(const Checkout &checkout, const Observation &seen, const QStringList &restoredUsers,
+                         const AccountSurvey &survey)
 {
     const meta::PreparedAccount recorded =
-        aws::recordedAccount(*run.emitted, run.tree.meta, survey.runtime().name);
+        aws::recordedAccount(checkout.emitted(), checkout.meta(), survey.runtime().name);
     QList<meta::Grant> grants = survey.lackingGrants();
     // The review of the run's intent has decided about a recorded revocation.
     grants.removeIf([&](const meta::Grant &grant) {
-        return run.request.restoredUsers.contains(grant.user) ||
+        return restoredUsers.contains(grant.user) ||
                std::ranges::any_of(recorded.revoked, [&](const meta::Grant &one) { return one == grant; });
     });
     if (grants.isEmpty())
-        return {};
-    grants = process::aside(
-        [&] { return GrantEvidence(run.tree, run.history(), recorded, run.sharedRecords).unproven(grants); });
+        return StageResult::Done;
+    grants = process::aside([&] {
+        return GrantEvidence(checkout.tree(), checkout.history(), recorded, seen.sharedRecords)
+            .unproven(grants);
+    });
 
     QList<lifecycle::Block> blocks;
     for (const meta::Grant &grant : std::as_const(grants)) {
-        const QString cause = run.conceal(
+        const QString cause = checkout.session.conceal(
             tr("This configuration gives %1, which the role %2 does not have in AWS. That entry is not newer "
                "than the last apply, so a colleague may have withdrawn it.")
                 .arg(lifecycle::describeGrants({grant}), grant.group));
-        if (run.request.asksForNames && run.request.applies() &&
-            run.askForName(
-                u"restore."_s + run.conceal(grant.user),
+        if (checkout.request.asksForNames && checkout.request.applies() &&
+            checkout.session.askForName(
+                u"restore."_s + checkout.session.conceal(grant.user),
                 cause + u'\n' +
                     tr("Type %1 to grant it again, or press Enter for other choices:").arg(grant.user),
                 grant.user))
             continue;
-        const Advice advice = run.concealAdvice(
+        const Advice advice = checkout.session.concealAdvice(
             {cause + u' ' + tr("Get your colleagues' changes, or remove that access here too."),
              {lifecycle::restorationRemedy(grant.user)}});
         blocks.append(gate::advisedBlock(u"revoked"_s, advice,
-                                         {aws::accountItem(*run.emitted, survey.runtime().name)}));
+                                         {aws::accountItem(checkout.emitted(), survey.runtime().name)}));
     }
-    return blocks;
+    StageResult result = StageResult::Done;
+    for (const lifecycle::Block &block : std::as_const(blocks))
+        result = checkout.blockOrWarn(block);
+    return result;
 }
 
 } // namespace csis::runs

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-void noteHeldBack(const RunContext &run, const QList<lifecycle::Root> &roots)
+void noteHeldBack(const RunSession &session, const QList<lifecycle::Root> &roots)
 {
     for (const lifecycle::Root &root : roots) {
         const QString key = lifecycle::applyKeyOf(root);
@@ -24,8 +24,8 @@ void noteHeldBack(const RunContext &run, const QList<lifecycle::Root> &roots)
                                                      {u"--apply-runtime"_s, root.runtime}));
             text += u' ' + tr("To allow its runtime for one run, add --apply-runtime %1.").arg(root.runtime);
         }
-        run.note(Notice::HeldBack, text,
-                 {.arguments = {{u"root"_s, root.name}, {u"key"_s, key}}, .advice = advice});
+        session.note(Notice::HeldBack, text,
+                     {.arguments = {{u"root"_s, root.name}, {u"key"_s, key}}, .advice = advice});
     }
 }
 

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/runs/runsession.h"
 
 namespace csis::runs {
 
 /// Says which setting keeps these root modules from being applied, and offers to apply their runtime once.
-void noteHeldBack(const RunContext &run, const QList<lifecycle::Root> &roots);
+void noteHeldBack(const RunSession &session, const QList<lifecycle::Root> &roots);
 
 } // namespace csis::runs

@@ -20,20 +20,20 @@ namespace csis::runs {
 namespace {
 
 // Stateless mode finds such resources by itself.
-QList<model::ItemRef> itemsToCreate(const RunContext &run)
+QList<model::ItemRef> itemsToCreate(const Checkout &checkout, const QList<lifecycle::Root> &roots)
 {
     QList<model::ItemRef> items;
     const auto add = [&](const auto &item, bool isCreated) {
-        const auto root = std::ranges::find(run.emission.roots, item.type, &lifecycle::Root::name);
-        if (isCreated && root != run.emission.roots.end() && terraform::estateAt(root->location).isEmpty())
+        const auto root = std::ranges::find(roots, item.type, &lifecycle::Root::name);
+        if (isCreated && root != roots.end() && terraform::estateAt(root->location).isEmpty())
             items.append(item.ref());
     };
-    const meta::MetaState &meta = run.tree.meta;
-    for (const model::Storage &storage : run.emitted->storages) {
+    const meta::MetaState &meta = checkout.meta();
+    for (const model::Storage &storage : checkout.emitted().storages) {
         const bool exists = meta.storageState.value(storage.name).state == "active"_L1;
         add(storage, storage.state == "active"_L1 && (!exists || aws::isRestoredInPlace(storage, meta)));
     }
-    for (const model::Instance &instance : run.emitted->instances)
+    for (const model::Instance &instance : checkout.emitted().instances)
         add(instance, !instance.ephemeral && (!meta.launchParams.value(instance.name).launched ||
                                               meta.pins.pendingReplacements.contains(instance.name)));
     return items;
@@ -56,14 +56,14 @@ void addAttachedParts(aws::Leftover &leftover, const live::Element &instance, co
     }
 }
 
-Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instance &entry,
+Result<aws::Leftover> inspectLeftover(const Checkout &checkout, const model::Instance &entry,
                                       aws::Leftover leftover)
 {
-    const model::AwsRuntime &runtime =
-        *aws::runtimeOf(*run.emitted, *run.emitted->builder(config::BuilderClass::Instance, entry.type));
+    const model::AwsRuntime &runtime = *aws::runtimeOf(
+        checkout.emitted(), *checkout.emitted().builder(config::BuilderClass::Instance, entry.type));
     const aws::InstanceView view =
-        aws::viewOf({.configuration = *run.emitted, .meta = run.tree.meta}, entry, runtime);
-    const Result<cloud::AwsClient> client = run.clientOf(runtime);
+        aws::viewOf({.configuration = checkout.emitted(), .meta = checkout.meta()}, entry, runtime);
+    const Result<cloud::AwsClient> client = checkout.clientOf(runtime);
     const auto script =
         client.and_then([&](const cloud::AwsClient &one) { return cloud::launchScriptOf(one, leftover.id); });
     // No plan compares that.
@@ -79,59 +79,66 @@ Result<aws::Leftover> inspectLeftover(const RunContext &run, const model::Instan
             return cloud::describeInstances(*client, {{u"InstanceId.1"_s, leftover.id}});
         })
         .transform([&](const QList<live::Element> &found) {
-            addAttachedParts(leftover, found.value(0), view, run.tree.meta);
+            addAttachedParts(leftover, found.value(0), view, checkout.meta());
             return leftover;
         });
 }
 
-bool agreesToTakeOver(const RunContext &run, const operations::Untracked &found)
+bool agreesToTakeOver(const Checkout &checkout, const operations::Untracked &found)
 {
     const QString prompt = found.item.kind == aws::instancesKind
                                ? tr("A killed apply left %1 for instance '%2'.\nType its name to keep it, or "
                                     "press Enter for other choices:")
                                : tr("A killed apply left %1 for storage '%2'.\nType its name to replace it "
                                     "after a snapshot, or press Enter for other choices:");
-    return run.request.asksForNames &&
-           run.askForName(u"leftover."_s + found.id, prompt.arg(found.id, found.item.name), found.item.name);
+    return checkout.request.asksForNames &&
+           checkout.session.askForName(u"leftover."_s + found.id, prompt.arg(found.id, found.item.name),
+                                       found.item.name);
 }
 
 // Removes what it takes from `named`.
-StageResult takeOverDeclared(RunContext &run, QStringList &named)
+StageResult takeOverDeclared(const Checkout &checkout, const Observation &seen, Decisions &decisions,
+                             QStringList &named)
 {
-    const RunRequest &request = run.request;
-    const bool knowsOfNone = run.unrecorded && run.unrecorded->isEmpty() && !run.followsKilledApply;
+    const RunRequest &request = checkout.request;
+    const bool knowsOfNone =
+        decisions.drift && decisions.drift->unrecordedResources.isEmpty() && !seen.followsKilledApply;
     if (named.isEmpty() && (!request.asksForNames || knowsOfNone))
         return StageResult::Done;
     const auto untracked = process::aside([&] {
-        return askUntracked(*run.tree.configuration, run.tree.meta, itemsToCreate(run),
-                            run.target.environment);
+        return askUntracked(*checkout.tree().configuration, checkout.meta(),
+                            itemsToCreate(checkout, seen.emission.roots), checkout.environment());
     });
     if (!untracked)
-        return named.isEmpty() ? StageResult::Done : run.report(untracked.error());
+        return named.isEmpty() ? StageResult::Done : checkout.session.report(untracked.error());
     for (const operations::Untracked &found : *untracked) {
         const bool isInstance = found.item.kind == aws::instancesKind;
         const bool isAdopted = request.adopted.contains(found.id);
         if (isAdopted && (!isInstance || request.discarded.contains(found.id)))
-            return run.report(tr("--adopt is for an instance that --discard does not name. To keep a "
-                                 "storage, run `%1`.")
-                                  .arg(mentionCommand({u"state"_s, u"import"_s})));
-        if ((!isInstance && !found.id.startsWith("vol-"_L1)) || run.leftovers.contains(found.item) ||
-            (named.removeAll(found.id) == 0 && !agreesToTakeOver(run, found)))
+            return checkout.session.report(
+                tr("--adopt is for an instance that --discard does not name. To keep a "
+                   "storage, run `%1`.")
+                    .arg(mentionCommand({u"state"_s, u"import"_s})));
+        if ((!isInstance && !found.id.startsWith("vol-"_L1)) ||
+            decisions.options.leftovers.contains(found.item) ||
+            (named.removeAll(found.id) == 0 && !agreesToTakeOver(checkout, found)))
             continue;
         Result<aws::Leftover> leftover =
             aws::Leftover{found.id, !isInstance || request.discarded.contains(found.id)};
         if (isInstance)
-            leftover = process::aside(
-                [&] { return inspectLeftover(run, *run.emitted->instance(found.item.name), *leftover); });
+            leftover = process::aside([&] {
+                return inspectLeftover(checkout, *checkout.emitted().instance(found.item.name), *leftover);
+            });
         if (!leftover)
-            return run.report(
-                Error{{}, run.conceal(leftover.error().message), {}, adviceOf(leftover.error())});
-        run.leftovers.insert(found.item, *leftover);
-        run.note(Notice::LeftoverTaken,
-                 (leftover->isDiscarded ? tr("%1, which a killed apply left for %2, is replaced.")
-                                        : tr("%1, which a killed apply left, becomes %2."))
-                     .arg(found.id, lifecycle::describeItem(found.item)),
-                 {.item = found.item});
+            return checkout.session.report(Error{
+                {}, checkout.session.conceal(leftover.error().message), {}, adviceOf(leftover.error())});
+        decisions.options.leftovers.insert(found.item, *leftover);
+        checkout.session.note(Notice::LeftoverTaken,
+                              (leftover->isDiscarded
+                                   ? tr("%1, which a killed apply left for %2, is replaced.")
+                                   : tr("%1, which a killed apply left, becomes %2."))
+                                  .arg(found.id, lifecycle::describeItem(found.item)),
+                              {.item = found.item});
     }
     return StageResult::Done;
 }
@@ -150,45 +157,51 @@ QString rootThatDeletes(const config::Configuration &configuration, const operat
 }
 
 // No plan can import a resource that has no entry, so a side effect deletes it. Its tags alone never do.
-void discardUndeclared(RunContext &run, QStringList &named)
+void discardUndeclared(const Checkout &checkout, Decisions &decisions, QStringList &named)
 {
-    if (!run.unrecorded && !run.request.discarded.isEmpty())
-        run.unrecorded =
-            process::aside([&] { return askUnrecorded(run.tree); }).value_or(QList<operations::Untracked>());
-    for (const operations::Untracked &found : run.unrecorded.value_or(QList<operations::Untracked>())) {
-        const QString root = rootThatDeletes(*run.emitted, found);
-        if (root.isEmpty() || run.emitted->item(found.item) || !run.covers(found.item))
+    QList<operations::Untracked> unrecorded;
+    if (decisions.drift)
+        unrecorded = decisions.drift->unrecordedResources;
+    else if (!checkout.request.discarded.isEmpty())
+        unrecorded = process::aside([&] {
+                         return askUnrecorded(checkout.tree());
+                     }).value_or(QList<operations::Untracked>());
+    for (const operations::Untracked &found : std::as_const(unrecorded)) {
+        const QString root = rootThatDeletes(checkout.emitted(), found);
+        if (root.isEmpty() || checkout.emitted().item(found.item) || !checkout.request.covers(found.item))
             continue;
-        const model::RemovalRequest *request = aws::requestFor(*run.emitted, found.item.kind, found.id);
+        const model::RemovalRequest *request = aws::requestFor(checkout.emitted(), found.item.kind, found.id);
         const QString prompt =
             tr("%1 has this project's tag, but no apply has recorded it.\nType its ID to delete "
                "it after a snapshot, or press Enter to keep it:")
                 .arg(found.id);
-        if (!run.request.discarded.contains(found.id) &&
+        if (!checkout.request.discarded.contains(found.id) &&
             (request ? request->keep
-                     : !run.request.isShutdown || !run.request.asksForNames ||
-                           !run.askForName(u"leftover."_s + found.id, prompt, found.id)))
+                     : !checkout.request.isShutdown || !checkout.request.asksForNames ||
+                           !checkout.session.askForName(u"leftover."_s + found.id, prompt, found.id)))
             continue;
         named.removeAll(found.id);
         // Anybody can have written the Name tag.
         const QString name = hclLabel(found.item.name.isEmpty() ? found.id : found.item.name);
-        run.leftovers[{{}, root}].strays.append({{found.item.kind, name}, found.id});
+        decisions.options.leftovers[{{}, root}].strays.append({{found.item.kind, name}, found.id});
     }
 }
 
 } // namespace
 
-StageResult takeOverLeftovers(RunContext &run)
+StageResult takeOverLeftovers(const Checkout &checkout, const Observation &seen, Decisions &decisions)
 {
-    QStringList named = run.request.adopted + run.request.discarded;
-    if (const StageResult taken = run.request.isShutdown ? StageResult::Done : takeOverDeclared(run, named);
+    QStringList named = seen.adopted + checkout.request.discarded;
+    if (const StageResult taken = checkout.request.isShutdown
+                                      ? StageResult::Done
+                                      : takeOverDeclared(checkout, seen, decisions, named);
         taken != StageResult::Done)
         return taken;
-    discardUndeclared(run, named);
+    discardUndeclared(checkout, decisions, named);
     if (!named.isEmpty())
-        run.warn(Notice::LeftoverIgnored,
-                 tr("these are not left over from a killed apply, so they stay as they are: %1")
-                     .arg(named.join(u", "_s)));
+        checkout.session.warn(Notice::LeftoverIgnored,
+                              tr("these are not left over from a killed apply, so they stay as they are: %1")
+                                  .arg(named.join(u", "_s)));
     return StageResult::Done;
 }
 

@@ -29,6 +29,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <future>
 #include <vector>
 
 using namespace Qt::StringLiterals;
@@ -44,11 +45,13 @@ namespace {
 class PartSearch
 {
 public:
-    PartSearch(RunContext &run, const model::Builder &builder, const model::AwsRuntime &runtime,
-               const pending::PendingChanges &pending)
-        : m_run(run), m_builder(builder), m_runtime(runtime), m_pending(pending), m_resources(run.tree.meta),
-          m_isThorough(run.request.isShutdown || run.followsKilledApply ||
-                       aws::isLastApplyUnfinished(run.tree.meta, builder.name))
+    PartSearch(const Checkout &checkout, const Observation &seen,
+               QMap<model::ItemRef, aws::Leftover> &leftovers, const model::Builder &builder,
+               const model::AwsRuntime &runtime, const pending::PendingChanges &pending)
+        : m_checkout(checkout), m_seen(seen), m_leftovers(leftovers), m_builder(builder), m_runtime(runtime),
+          m_pending(pending), m_resources(checkout.meta()),
+          m_isThorough(checkout.request.isShutdown || seen.followsKilledApply ||
+                       aws::isLastApplyUnfinished(checkout.meta(), builder.name))
     {
     }
 
@@ -56,7 +59,7 @@ public:
     {
         const QMap<QString, QString> ids = instanceIds();
         QMap<QString, QMap<QString, QString>> parts = schedulesOf(ids);
-        const bool hasLostState = meta::appliedRoots(m_run.tree.meta).value(m_builder.name).hasLostState;
+        const bool hasLostState = meta::appliedRoots(m_checkout.meta()).value(m_builder.name).hasLostState;
         if (hasLostState)
             findSharedGroup(ids);
         if (m_isThorough || hasLostState ||
@@ -69,7 +72,7 @@ public:
         findSshParts(ids);
         deleteUnusedGroups(u"csis-instances-"_s);
         deleteUnusedGroups(aws::sshGroupPrefix);
-        if (!m_run.request.isShutdown && !ids.isEmpty())
+        if (!m_checkout.request.isShutdown && !ids.isEmpty())
             findAttachments(ids);
     }
 
@@ -77,7 +80,7 @@ public:
     {
         const QString part = u"aws_dlm_lifecycle_policy.this[0]"_s;
         QStringList lacking;
-        for (const model::Storage &storage : m_run.emitted->storages) {
+        for (const model::Storage &storage : m_checkout.emitted().storages) {
             if (storage.type == m_builder.name && storage.backup && storage.state == "active"_L1 &&
                 !m_resources.find(storage.kind, storage.name).parts.contains(part))
                 lacking.append(storage.name);
@@ -85,12 +88,13 @@ public:
         m_needsAnswers = !lacking.isEmpty();
         if (!m_isThorough && lacking.isEmpty())
             return;
-        const QString role = aws::serviceRoleName(m_run.emitted->settings, m_runtime, aws::backupsPurpose);
+        const QString role =
+            aws::serviceRoleName(m_checkout.emitted().settings, m_runtime, aws::backupsPurpose);
         for (const cloud::BackupPolicy &policy : ask(cloud::backupPoliciesOf, role, knownIds())) {
             const model::ItemRef item{aws::storagesKind, policy.target.section(u'/', 1)};
-            const model::Storage *declared = m_run.emitted->storage(item.name);
+            const model::Storage *declared = m_checkout.emitted().storage(item.name);
             if (lacking.removeAll(item.name) > 0)
-                m_run.leftovers[item].parts.insert(part, policy.id);
+                m_leftovers[item].parts.insert(part, policy.id);
             else if ((!declared || declared->type == m_builder.name) && servesOnlyOurs(policy, item.name))
                 deleteStray(item, policy.id);
         }
@@ -100,7 +104,7 @@ public:
     void ofFileSystems()
     {
         bool hasSearched = m_isThorough;
-        for (const auto &[name, state] : std::as_const(m_run.tree.meta.storageState).asKeyValueRange()) {
+        for (const auto &[name, state] : m_checkout.meta().storageState.asKeyValueRange()) {
             const model::ItemRef item{aws::storagesKind, name};
             const meta::ResourceRecord record = m_resources.find(item.kind, name);
             if (record.root != m_builder.name || state.state != "active"_L1 || record.retained ||
@@ -148,7 +152,7 @@ private:
     const Result<cloud::AwsClient> &client()
     {
         if (!m_client)
-            m_client = m_run.clientOf(m_runtime);
+            m_client = m_checkout.clientOf(m_runtime);
         return *m_client;
     }
 
@@ -163,7 +167,7 @@ private:
                     ids.insert(id);
             }
         }
-        for (const auto &backend : std::as_const(m_run.backends)) {
+        for (const auto &backend : m_seen.backends) {
             const TofuState state =
                 readTofuState(backend->lastState().value_or(QByteArray())).value_or(TofuState());
             for (const StateResource &resource : state.resources) {
@@ -171,7 +175,7 @@ private:
                     ids.insert(one.attributes["id"_L1].toString());
             }
         }
-        for (const aws::Leftover &leftover : std::as_const(m_run.leftovers)) {
+        for (const aws::Leftover &leftover : std::as_const(m_leftovers)) {
             ids.insert(leftover.securityGroup);
             for (const QString &id : leftover.parts)
                 ids.insert(id);
@@ -181,30 +185,33 @@ private:
         return ids;
     }
 
-    bool isOwn(const cloud::TaggedPart &part) const { return aws::isOwn(m_run.emitted->settings, part.tags); }
+    bool isOwn(const cloud::TaggedPart &part) const
+    {
+        return aws::isOwn(m_checkout.emitted().settings, part.tags);
+    }
 
     // The ID goes into the generated files, so it must not have a decrypted part.
     void deleteStray(const model::ItemRef &item, const QString &id)
     {
-        if (!knownIds().contains(id) && lifecycle::isPublicValue(*m_run.tree.configuration, id))
-            m_run.leftovers[{{}, m_builder.name}].strays.append({item, id});
+        if (!knownIds().contains(id) && lifecycle::isPublicValue(*m_checkout.tree().configuration, id))
+            m_leftovers[{{}, m_builder.name}].strays.append({item, id});
     }
 
     // By name: the recorded ones, and the unrecorded ones that this run takes over or deletes.
     QMap<QString, QString> instanceIds() const
     {
         QMap<QString, QString> ids;
-        for (const auto &[name, launch] : std::as_const(m_run.tree.meta.launchParams).asKeyValueRange()) {
+        for (const auto &[name, launch] : m_checkout.meta().launchParams.asKeyValueRange()) {
             const meta::ResourceRecord record = m_resources.find(aws::instancesKind, name);
             if (record.root == m_builder.name && !record.retained && !launch.ephemeral && launch.launched)
                 ids.insert(name, record.id);
         }
-        for (const model::Instance &instance : m_run.emitted->instances) {
-            if (const QString id = m_run.leftovers.value(instance.ref()).id;
+        for (const model::Instance &instance : m_checkout.emitted().instances) {
+            if (const QString id = m_leftovers.value(instance.ref()).id;
                 instance.type == m_builder.name && !id.isEmpty())
                 ids.insert(instance.name, id);
         }
-        for (const auto &[item, id] : m_run.leftovers.value({{}, m_builder.name}).strays)
+        for (const auto &[item, id] : m_leftovers.value({{}, m_builder.name}).strays)
             ids.insert(ids.contains(item.name) ? id : item.name, id);
         ids.removeIf([](const auto &one) { return !one.value().startsWith("i-"_L1); });
         return ids;
@@ -228,11 +235,11 @@ private:
         };
         std::vector<Lookup> lookups;
         for (const auto &[name, id] : ids.asKeyValueRange()) {
-            const model::Instance *instance = m_run.emitted->instance(name);
+            const model::Instance *instance = m_checkout.emitted().instance(name);
             const model::Schedule declared =
                 instance ? instance->schedule.value_or(model::Schedule()) : model::Schedule();
             const bool mayOrphan =
-                m_isThorough || !instance || m_run.tree.meta.pins.pendingReplacements.contains(name);
+                m_isThorough || !instance || m_checkout.meta().pins.pendingReplacements.contains(name);
             for (const auto &[action, time] :
                  {std::pair{u"start"_s, declared.start}, {u"stop"_s, declared.stop}}) {
                 const QString part = uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action);
@@ -266,26 +273,34 @@ private:
     void addParameters(const QMap<QString, QString> &ids, QMap<QString, QMap<QString, QString>> &parts,
                        bool isStateIncomplete)
     {
-        QStringList profiles = aws::bootstrapNeeds(*m_run.emitted, m_runtime).instanceProfiles.keys();
+        QStringList profiles = aws::bootstrapNeeds(m_checkout.emitted(), m_runtime).instanceProfiles.keys();
         profiles.append(m_runtime.sessionInstanceProfile);
         profiles.removeAll(QString());
         profiles.removeDuplicates();
-        const auto root = std::ranges::find(m_run.emission.roots, m_builder.name, &lifecycle::Root::name);
-        const QMap<QString, QString> declared = root == m_run.emission.roots.end() || m_run.request.isShutdown
-                                                    ? QMap<QString, QString>()
-                                                    : root->programParameters;
+        const auto root = std::ranges::find(m_seen.emission.roots, m_builder.name, &lifecycle::Root::name);
+        const QMap<QString, QString> declared =
+            root == m_seen.emission.roots.end() || m_checkout.request.isShutdown ? QMap<QString, QString>()
+                                                                                 : root->programParameters;
         const QString program = aws::publishedProgramName(
-            aws::viewOf({.configuration = *m_run.emitted, .meta = m_run.tree.meta},
+            aws::viewOf({.configuration = m_checkout.emitted(), .meta = m_checkout.meta()},
                         dynamic_cast<const model::TofuInstanceBuilder &>(m_builder), m_runtime),
             {});
         // A local state is not read here. Its only checkout knows of every unfinished apply.
         const bool isProgramInState = !isStateIncomplete && !ids.isEmpty() &&
-                                      std::ranges::none_of(m_run.backends, [this](const auto &one) {
+                                      std::ranges::none_of(m_seen.backends, [this](const auto &one) {
                                           return one->root().name == m_builder.name;
                                       });
+        std::map<QString, std::future<Result<QStringList>>> listings; // by prefix
         for (const QString &profile : std::as_const(profiles)) {
             const QString prefix = u"/csis/%1/accounts/"_s.arg(profile);
-            for (const QString &parameter : ask(cloud::parametersBelow, prefix)) {
+            listings.emplace(prefix, std::async(std::launch::async, [prefix, signedIn = client()] {
+                                 return signedIn.and_then([&](const cloud::AwsClient &one) {
+                                     return cloud::parametersBelow(one, prefix);
+                                 });
+                             }));
+        }
+        for (auto &[prefix, listing] : listings) {
+            for (const QString &parameter : ask([&](const cloud::AwsClient &) { return listing.get(); })) {
                 const QString path = parameter.sliced(prefix.size());
                 const QString name = ids.key(path.section(u'/', 0, 0));
                 const QString part =
@@ -293,7 +308,7 @@ private:
                 if (knownIds().contains(parameter) || (isProgramInState && path.startsWith(program + u'/')))
                     continue;
                 if (const QString address = declared.key(parameter); !address.isEmpty())
-                    m_run.leftovers[{{}, m_builder.name}].parts.insert(address, parameter);
+                    m_leftovers[{{}, m_builder.name}].parts.insert(address, parameter);
                 else if (path.startsWith(program + u'/'))
                     deleteStray({{}, m_builder.name}, parameter);
                 else if (!name.isEmpty() && !isRecordedPart(name, ids[name], part))
@@ -305,19 +320,21 @@ private:
     void importOrDelete(const QString &name, const QString &id, const QMap<QString, QString> &found)
     {
         const model::ItemRef item{aws::instancesKind, name};
-        const model::Instance *instance = m_run.emitted->instance(name);
-        const bool isTakenOver = m_run.leftovers.value(item).id == id;
+        const model::Instance *instance = m_checkout.emitted().instance(name);
+        const bool isTakenOver = m_leftovers.value(item).id == id;
         QStringList kept;
         if (instance) {
-            const aws::Scope scope{.configuration = m_run.emitted->forEmission(), .meta = m_run.tree.meta};
+            const aws::Scope scope{.configuration = m_checkout.emitted().forEmission(),
+                                   .meta = m_checkout.meta()};
             const aws::InstanceView view = aws::viewOf(scope, *scope.configuration.instance(name), m_runtime);
             if (isTakenOver || view.isKept())
                 kept = aws::keptParts(scope, view, {.id = id, .parts = found}).keys();
         }
         for (const auto &[part, partId] : found.asKeyValueRange()) {
             if (kept.contains(part))
-                m_run.leftovers[item].parts.insert(
-                    part, lifecycle::isPublicValue(*m_run.tree.configuration, partId) ? partId : QString());
+                m_leftovers[item].parts.insert(
+                    part,
+                    lifecycle::isPublicValue(*m_checkout.tree().configuration, partId) ? partId : QString());
             else
                 deleteStray(item, partId);
         }
@@ -331,13 +348,13 @@ private:
             return part.tags.contains(aws::sshTag) && isOwn(part) && !knownIds().contains(part.id);
         };
         const auto adopts = [&](const cloud::TaggedPart &part, const QString &address) {
-            const model::Instance *instance = m_run.emitted->instance(part.tags.value(u"Name"_s));
+            const model::Instance *instance = m_checkout.emitted().instance(part.tags.value(u"Name"_s));
             if (!instance || instance->type != m_builder.name || instance->sshFrom.isEmpty() ||
-                m_run.request.isShutdown || !ids.contains(instance->name) ||
+                m_checkout.request.isShutdown || !ids.contains(instance->name) ||
                 m_resources.find(instance->kind, instance->name).parts.contains(address) ||
-                m_run.leftovers.value(instance->ref()).parts.contains(address))
+                m_leftovers.value(instance->ref()).parts.contains(address))
                 return false;
-            m_run.leftovers[instance->ref()].parts.insert(address, part.id);
+            m_leftovers[instance->ref()].parts.insert(address, part.id);
             m_knownIds->insert(part.id);
             return true;
         };
@@ -360,8 +377,8 @@ private:
             for (const live::Element &group : listed["groupSet"_L1].children) {
                 if (!ids.key(listed["instanceId"_L1].text).isEmpty() &&
                     group["groupName"_L1].text.startsWith("csis-instances-"_L1))
-                    m_run.leftovers[{{}, m_builder.name}].parts.insert(u"aws_security_group.csis_instances"_s,
-                                                                       group["groupId"_L1].text);
+                    m_leftovers[{{}, m_builder.name}].parts.insert(u"aws_security_group.csis_instances"_s,
+                                                                   group["groupId"_L1].text);
             }
         }
     }
@@ -371,10 +388,11 @@ private:
     void findAttachments(const QMap<QString, QString> &ids)
     {
         for (const live::Element &listed : ask(cloud::describeInstances, cloud::QueryParameters())) {
-            const model::Instance *instance = m_run.emitted->instance(ids.key(listed["instanceId"_L1].text));
+            const model::Instance *instance =
+                m_checkout.emitted().instance(ids.key(listed["instanceId"_L1].text));
             if (!instance)
                 continue;
-            for (const model::Storage &storage : m_run.emitted->storages) {
+            for (const model::Storage &storage : m_checkout.emitted().storages) {
                 const QString volume = m_resources.find(storage.kind, storage.name).id;
                 const auto isThatVolume = [&](const live::Element &device) {
                     return device["ebs"_L1]["volumeId"_L1].text == volume;
@@ -406,7 +424,7 @@ private:
 
     bool isDiscarded(const QString &volume) const
     {
-        return std::ranges::any_of(m_run.leftovers.value({{}, m_builder.name}).strays,
+        return std::ranges::any_of(m_leftovers.value({{}, m_builder.name}).strays,
                                    [&](const auto &stray) { return stray.second == volume; });
     }
 
@@ -438,7 +456,9 @@ private:
         }
     }
 
-    RunContext &m_run;
+    const Checkout &m_checkout;
+    const Observation &m_seen;
+    QMap<model::ItemRef, aws::Leftover> &m_leftovers;
     const model::Builder &m_builder;
     const model::AwsRuntime &m_runtime;
     const pending::PendingChanges &m_pending;
@@ -454,50 +474,53 @@ private:
 };
 
 // Stateless mode finds such parts by itself.
-const model::AwsRuntime *searchedRuntime(const RunContext &run, const model::Builder &builder,
-                                         const QString &kind)
+const model::AwsRuntime *searchedRuntime(const Checkout &checkout, const Observation &seen,
+                                         const model::Builder &builder, const QString &kind)
 {
-    const model::AwsRuntime *runtime = aws::runtimeOf(*run.emitted, builder);
-    if (!runtime || !run.covers({kind, {}}) || run.accounts.value(runtime->name).isEmpty())
+    const model::AwsRuntime *runtime = aws::runtimeOf(checkout.emitted(), builder);
+    if (!runtime || !checkout.request.covers({kind, {}}) || seen.accounts.value(runtime->name).isEmpty())
         return nullptr;
-    const terraform::Binding binding = terraform::bindWorkspace(*run.emitted, builder, runtime);
-    const bool isUsed = std::ranges::contains(run.emission.roots, builder.name, &lifecycle::Root::name) ||
-                        meta::appliedRoots(run.tree.meta).contains(builder.name);
+    const terraform::Binding binding = terraform::bindWorkspace(checkout.emitted(), builder, runtime);
+    const bool isUsed = std::ranges::contains(seen.emission.roots, builder.name, &lifecycle::Root::name) ||
+                        meta::appliedRoots(checkout.meta()).contains(builder.name);
     return isUsed && !dynamic_cast<const model::StatelessBackend *>(binding.backend) ? runtime : nullptr;
 }
 
 } // namespace
 
-StageResult findLeftParts(RunContext &run)
+QList<events::Note> findLeftParts(const Checkout &checkout, const Observation &seen,
+                                  lifecycle::RunOptions &options)
 {
-    const lifecycle::RunOptions options = run.options();
-    const pending::PendingChanges pending = pending::pendingChanges(*run.emitted, run.tree.meta, {&options});
+    const pending::PendingChanges pending =
+        pending::pendingChanges(checkout.emitted(), checkout.meta(), {&options});
+    QList<events::Note> notes;
     const auto search = [&](const model::Builder &builder, const QString &kind,
                             void (PartSearch::*findParts)()) {
-        const model::AwsRuntime *runtime = searchedRuntime(run, builder, kind);
+        const model::AwsRuntime *runtime = searchedRuntime(checkout, seen, builder, kind);
         if (!runtime)
             return;
-        PartSearch parts(run, builder, *runtime, pending);
+        PartSearch parts(checkout, seen, options.leftovers, builder, *runtime, pending);
         process::aside([&] {
             (parts.*findParts)();
             return true;
         });
         for (const QString &remark : parts.remarks())
-            run.note(Notice::Unrecorded, remark);
-        if (parts.problem() && !run.stopped())
-            run.note(Notice::LeftoversUnchecked,
-                     tr("It was not checked whether an interrupted apply has left resources behind: %1")
-                         .arg(parts.problem()->message),
-                     {.arguments = {{u"cause"_s, parts.problem()->message}}});
+            notes.append(events::makeNote(Notice::Unrecorded, remark));
+        if (parts.problem() && !checkout.session.stopped())
+            notes.append(events::makeNote(
+                Notice::LeftoversUnchecked,
+                tr("It was not checked whether an interrupted apply has left resources behind: %1")
+                    .arg(parts.problem()->message),
+                {.arguments = {{u"cause"_s, parts.problem()->message}}}));
     };
-    for (const aws::StorageOwner &owner : aws::storageOwners(*run.emitted)) {
+    for (const aws::StorageOwner &owner : aws::storageOwners(checkout.emitted())) {
         if (const QString type = owner.builder->traits().capability; type != "s3"_L1)
             search(*owner.builder, aws::storagesKind,
                    type == "ebs"_L1 ? &PartSearch::ofVolumes : &PartSearch::ofFileSystems);
     }
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(*run.emitted))
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(checkout.emitted()))
         search(*owner.builder, aws::instancesKind, &PartSearch::ofInstances);
-    return StageResult::Done;
+    return notes;
 }
 
 } // namespace csis::runs

@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/observation.h"
 
 namespace csis::runs {
 
-/// Adds to `run.leftovers` the parts that exist in AWS and in no state: schedules, parameters, backup
+/// Adds to `options.leftovers` the parts that exist in AWS and in no state: schedules, parameters, backup
 /// policies, access points, mount targets and security groups. None holds data, so none needs a question of
-/// its own.
-StageResult findLeftParts(RunContext &run);
+/// its own. Returns the notes for the user.
+QList<events::Note> findLeftParts(const Checkout &checkout, const Observation &seen,
+                                  lifecycle::RunOptions &options);
 
 } // namespace csis::runs

@@ -13,9 +13,9 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-Result<void> upgradeReleasedModules(RunContext &run)
+Result<void> upgradeReleasedModules(Checkout &checkout)
 {
-    const QString copy = moduleDirectory(*run.tree.configuration);
+    const QString copy = moduleDirectory(*checkout.tree().configuration);
     QMap<QString, QByteArray> outdated = files::moduleTexts(copy);
     outdated.removeIf([](const auto &module) {
         return config::versionOfModule(module.value()) >= config::moduleVersion ||
@@ -30,30 +30,32 @@ Result<void> upgradeReleasedModules(RunContext &run)
                 return !outdated.contains(change.path.section(u'/', 0, 0));
             });
             return files::upgradeModules(upgrade.changes, copy,
-                                         run.path(u".csis/module-backups/"_s + run.id));
+                                         checkout.path(u".csis/module-backups/"_s + checkout.session.id));
         })
         .and_then([&] {
-            run.note(Notice::ModulesCopied, tr("Upgraded the project's OpenTofu modules to this version's. "
-                                               "Commit them with the project."));
-            return run.reload(); // what the modules can do decides some defaults
+            checkout.session.note(Notice::ModulesCopied,
+                                  tr("Upgraded the project's OpenTofu modules to this version's. "
+                                     "Commit them with the project."));
+            return checkout.reload(); // what the modules can do decides some defaults
         });
 }
 
 } // namespace
 
-StageResult prepareModules(RunContext &run)
+StageResult prepareModules(Checkout &checkout)
 {
-    const RunRequest &request = run.request;
+    const RunRequest &request = checkout.request;
     Result<void> prepared;
-    if (lacksImpliedModules(*run.tree.configuration)) {
-        prepared = copyImpliedModules(*run.tree.configuration, request.keepsMetaState());
+    if (lacksImpliedModules(*checkout.tree().configuration)) {
+        prepared = copyImpliedModules(*checkout.tree().configuration, request.keepsMetaState());
         if (prepared && !request.isSpeculative())
-            run.note(Notice::ModulesCopied,
-                     tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
-    } else if (!request.keepsMetaState() && !request.isSpeculative() && !request.isReadOnly) {
-        prepared = upgradeReleasedModules(run);
+            checkout.session.note(
+                Notice::ModulesCopied,
+                tr("Copied the OpenTofu modules to tfmodules/. Commit them with the project."));
+    } else if (!request.keepsMetaState() && !request.isSpeculative()) {
+        prepared = upgradeReleasedModules(checkout);
     }
-    return prepared ? StageResult::Done : run.fail(prepared.error());
+    return prepared ? StageResult::Done : checkout.session.fail(prepared.error());
 }
 
 } // namespace csis::runs

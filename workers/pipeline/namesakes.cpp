@@ -20,10 +20,10 @@ namespace csis::runs {
 namespace {
 
 // The tags of the roles that some project has created. The survey reports a role that cannot be read.
-QMap<QString, live::AwsTags> createdRoles(const RunContext &run, const model::AwsRuntime &runtime)
+QMap<QString, live::AwsTags> createdRoles(const Checkout &checkout, const model::AwsRuntime &runtime)
 {
-    const Result<cloud::AwsClient> client = run.clientOf(runtime);
-    const aws::BootstrapInputs needs = aws::bootstrapNeeds(*run.emitted, runtime);
+    const Result<cloud::AwsClient> client = checkout.clientOf(runtime);
+    const aws::BootstrapInputs needs = aws::bootstrapNeeds(checkout.emitted(), runtime);
     std::map<QString, std::future<Result<cloud::Role>>> answers;
     for (const QString &name :
          client ? needs.instanceProfiles.keys() + needs.serviceRoles.keys() : QStringList())
@@ -38,54 +38,54 @@ QMap<QString, live::AwsTags> createdRoles(const RunContext &run, const model::Aw
 }
 
 // A record of the account lists the roles. Without one, an apply or the state that `bootstrap` has left does.
-bool hasUsed(const RunContext &run, const QString &runtime, const QString &role)
+bool hasUsed(const Checkout &checkout, const QString &runtime, const QString &role)
 {
-    const meta::PreparedAccount recorded = aws::recordedAccount(*run.emitted, run.tree.meta, runtime);
+    const meta::PreparedAccount recorded = aws::recordedAccount(checkout.emitted(), checkout.meta(), runtime);
     if (!recorded.isEmpty())
         return std::ranges::any_of(recorded.settings, [&](const QString &names) {
             return entriesOfListValue(names).contains(role);
         });
-    return !lifecycle::deployedItems(run.tree.meta).isEmpty() ||
-           !meta::appliedRoots(run.tree.meta).isEmpty() ||
-           contentsOf(run.path(u"_bootstrap/%1/terraform.tfstate"_s.arg(runtime)))
+    return !lifecycle::deployedItems(checkout.meta()).isEmpty() ||
+           !meta::appliedRoots(checkout.meta()).isEmpty() ||
+           contentsOf(checkout.path(u"_bootstrap/%1/terraform.tfstate"_s.arg(runtime)))
                .contains('"' + role.toUtf8() + '"');
 }
 
 } // namespace
 
-StageResult checkNamesakes(RunContext &run)
+StageResult checkNamesakes(Checkout &checkout, Observation &seen)
 {
-    QString uuid = lifecycle::projectUuid(*run.emitted, run.tree.meta);
-    for (const model::AwsRuntime *runtime : aws::accountRuntimes(*run.emitted)) {
-        if (run.accounts.value(runtime->name).isEmpty() || run.request.isSpeculative())
+    QString uuid = lifecycle::projectUuid(checkout.emitted(), checkout.meta());
+    for (const model::AwsRuntime *runtime : aws::accountRuntimes(checkout.emitted())) {
+        if (seen.accounts.value(runtime->name).isEmpty() || checkout.request.isSpeculative())
             continue;
-        const auto roles = process::aside([&] { return createdRoles(run, *runtime); });
+        const auto roles = process::aside([&] { return createdRoles(checkout, *runtime); });
         for (const auto &[role, tags] : roles.asKeyValueRange()) {
             // The owner of a role with another ID does not matter to a project that has used it before.
             const QString owner =
-                aws::isOwn(run.emitted->settings, tags) ? tags.value(aws::uuidTag) : QString();
+                aws::isOwn(checkout.emitted().settings, tags) ? tags.value(aws::uuidTag) : QString();
             const bool mayAdopt = owner.isEmpty() || uuid.isEmpty();
-            if (mayAdopt && run.request.adopted.removeAll(role) > 0) {
+            if (mayAdopt && seen.adopted.removeAll(role) > 0) {
                 uuid = uuid.isEmpty() ? owner : uuid;
                 continue;
             }
-            if (owner.isEmpty() ? hasUsed(run, runtime->name, role) ||
+            if (owner.isEmpty() ? hasUsed(checkout, runtime->name, role) ||
                                       (!uuid.isEmpty() && tags.value(aws::uuidTag) == uuid)
                                 : owner == uuid)
                 continue;
             const Remedy adopt = Remedy::runAgain(tr("Use that role anyway"), {u"--adopt"_s, role});
-            return run.block(lifecycle::namesakeBlock(
-                run.conceal(tr("The role %1 belongs to another project, which is called %2.")
-                                .arg(role, tags.value(aws::projectTag))),
-                mayAdopt && !run.request.isShutdown ? QList{adopt} : QList<Remedy>()));
+            return checkout.session.block(lifecycle::namesakeBlock(
+                checkout.session.conceal(tr("The role %1 belongs to another project, which is called %2.")
+                                             .arg(role, tags.value(aws::projectTag))),
+                mayAdopt && !checkout.request.isShutdown ? QList{adopt} : QList<Remedy>()));
         }
     }
     if (uuid.isEmpty()) {
-        const QString reviewed = run.request.approved.value_or(gate::ReviewedPlans()).uuid;
+        const QString reviewed = checkout.request.approved.value_or(gate::ReviewedPlans()).uuid;
         uuid = reviewed.isEmpty() ? QUuid::createUuid().toString(QUuid::WithoutBraces) : reviewed;
-        run.plannedTerms.uuid = uuid;
+        seen.newUuid = uuid;
     }
-    run.amend([&](config::Configuration &configuration) { configuration.settings.uuid = uuid; });
+    checkout.amend([&](config::Configuration &configuration) { configuration.settings.uuid = uuid; });
     return StageResult::Done;
 }
 

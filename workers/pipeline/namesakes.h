@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/observation.h"
 
 namespace csis::runs {
 
 /// Stops if another project has created a role that this one needs. Otherwise it gives the run the project's
 /// UUID, which is a new one if the project has none.
-StageResult checkNamesakes(RunContext &run);
+StageResult checkNamesakes(Checkout &checkout, Observation &seen);
 
 } // namespace csis::runs

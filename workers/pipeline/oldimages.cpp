@@ -30,15 +30,16 @@ struct OldLaunch
     auto operator<=>(const OldLaunch &) const = default;
 };
 
-void noteOldLaunch(const RunContext &run, const model::AwsRuntime &runtime, const OldLaunch &launch,
+void noteOldLaunch(const Checkout &checkout, const model::AwsRuntime &runtime, const OldLaunch &launch,
                    const QStringList &instances, int months)
 {
-    const auto stock = aws::stockImageOf(*run.emitted, *run.emitted->image(launch.image), runtime.name);
-    const meta::BuildRecord *newest = aws::newestBuild(run.tree.meta, launch.image, runtime.name);
+    const auto stock =
+        aws::stockImageOf(checkout.emitted(), *checkout.emitted().image(launch.image), runtime.name);
+    const meta::BuildRecord *newest = aws::newestBuild(checkout.meta(), launch.image, runtime.name);
     QString current = newest ? newest->buildId : launch.ami;
     if (stock && stock->amiId.isEmpty() && (!newest || aws::originOf(*newest) == "stock"_L1)) {
         const Result<cloud::Ami> found = process::aside([&] {
-            return run.clientOf(runtime).and_then(
+            return checkout.clientOf(runtime).and_then(
                 [&](const cloud::AwsClient &client) { return cloud::findAmi(client, *stock); });
         });
         current = found ? found->id : QString(); // without an answer, the command finds out
@@ -51,22 +52,22 @@ void noteOldLaunch(const RunContext &run, const model::AwsRuntime &runtime, cons
     if (current != launch.ami)
         advice.remedies = {launch.pinned.isEmpty() ? Remedies::currentAmi(launch.image)
                                                    : Remedies::upgradeImage(launch.pinned)};
-    run.note(Notice::OldImage, offering(advice), {.advice = advice});
+    checkout.session.note(Notice::OldImage, offering(advice), {.advice = advice});
 }
 
 } // namespace
 
-void noteOldImages(const RunContext &run)
+void noteOldImages(const Checkout &checkout)
 {
-    const config::Configuration &configuration = *run.emitted;
-    const meta::MetaState &meta = run.tree.meta;
+    const config::Configuration &configuration = checkout.emitted();
+    const meta::MetaState &meta = checkout.meta();
     for (const aws::InstanceOwner &owner : aws::instanceOwners(configuration)) {
         const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *owner.builder);
         std::map<OldLaunch, QStringList> launches;
         for (const model::Instance *instance : owner.instances) {
             const QString &name = instance->name;
-            if (!runtime || !run.covers(instance->ref()) || !configuration.image(instance->image) ||
-                instance->imagePolicy == "follow"_L1 ||
+            if (!runtime || !checkout.request.covers(instance->ref()) ||
+                !configuration.image(instance->image) || instance->imagePolicy == "follow"_L1 ||
                 (meta.launchParams.value(name).launched && !meta.pins.pendingReplacements.contains(name)))
                 continue;
             if (const QString pin = aws::heldPin(configuration, meta, *instance, runtime->name);
@@ -79,7 +80,7 @@ void noteOldImages(const RunContext &run)
         for (const auto &[launch, instances] : launches) {
             if (const int months = aws::imageMonths(meta, launch.ami, QDateTime::currentDateTimeUtc());
                 months >= aws::oldImageMonths)
-                noteOldLaunch(run, *runtime, launch, instances, months);
+                noteOldLaunch(checkout, *runtime, launch, instances, months);
         }
     }
 }

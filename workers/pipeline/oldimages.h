@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/checkout.h"
 
 namespace csis::runs {
 
 /// Notes the new instances that would boot an AMI that is months old, and offers the current one.
-void noteOldImages(const RunContext &run);
+void noteOldImages(const Checkout &checkout);
 
 } // namespace csis::runs

@@ -22,13 +22,14 @@ QString notRevoked(const QString &instance, const QStringList &people)
         .arg(instance, pending::ChangeText::list(people));
 }
 
-Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const pending::Pending &item)
+Advice wayToRevoke(const Checkout &checkout, const PowerStates &power, const lifecycle::Root &root,
+                   const pending::Pending &item)
 {
-    const config::Configuration &project = *run.emitted;
+    const config::Configuration &project = checkout.emitted();
     const Remedy replace = Remedies::replace(item.name);
     if (!root.mayApply)
         return {tr("Allow its builder in `config.apply_instances`, and apply again.")};
-    if (item.inside.isLive && run.isStopped.value(item.name))
+    if (item.inside.isLive && power.isStopped.value(item.name))
         return {tr("It is stopped, and does not fetch its accounts at boot. Start it, and apply again."),
                 {Remedies::start(item.name)}};
     if (item.inside.isLive)
@@ -43,22 +44,22 @@ Advice wayToRevoke(const RunContext &run, const lifecycle::Root &root, const pen
 }
 
 // No apply reaches the accounts of an AMI. Silencing that warning says that they are managed in another way.
-StageResult requireRevocationsInImages(RunContext &run)
+StageResult requireRevocationsInImages(const Checkout &checkout)
 {
-    const config::Configuration &project = *run.emitted;
+    const config::Configuration &project = checkout.emitted();
     QMap<QString, QStringList> revoked;
     for (const model::Group &group : project.groups) {
         if (const QStringList names =
-                lifecycle::InheritedRoster::of(run.tree.meta, group.name).revokedIn(project, group);
+                lifecycle::InheritedRoster::of(checkout.meta(), group.name).revokedIn(project, group);
             !names.isEmpty())
             revoked.insert(group.name, names);
     }
     StageResult result = StageResult::Done;
     if (revoked.isEmpty())
         return result;
-    for (const Diagnostic &problem : validateTree(run.tree, true, run.target.environment).found) {
+    for (const Diagnostic &problem : validateTree(checkout.tree(), true, checkout.environment()).found) {
         const QString name = problem.arguments.value(u"instance"_s);
-        const QStringList names = revoked.value(run.tree.meta.launchParams.value(name).group);
+        const QStringList names = revoked.value(checkout.meta().launchParams.value(name).group);
         if (problem.id != "instance.unmanaged-accounts"_L1 || names.isEmpty())
             continue;
         const QString sentence = notRevoked(name, names) + u' ' +
@@ -66,49 +67,52 @@ StageResult requireRevocationsInImages(RunContext &run)
                                     "replace the instance. If "
                                     "you revoke access there in another way, suppress the warning %1.")
                                      .arg(problem.id);
-        result = run.report(Error{u"access.not-revoked"_s, run.conceal(sentence)});
+        result = checkout.session.report(Error{u"access.not-revoked"_s, checkout.session.conceal(sentence)});
     }
     return result;
 }
 
 } // namespace
 
-StageResult requireRevocations(RunContext &run)
+StageResult requireRevocations(const Checkout &checkout, const Decided &decided)
 {
-    const lifecycle::RunOptions options = run.options();
-    const LaunchScripts scripts = readLaunchScripts(*run.emitted, run.tree.meta, run.target.environment);
-    StageResult result = requireRevocationsInImages(run);
+    const LaunchScripts scripts =
+        readLaunchScripts(checkout.emitted(), checkout.meta(), checkout.environment());
+    StageResult result = requireRevocationsInImages(checkout);
     for (const pending::Pending &item :
-         pending::pendingChanges(*run.emitted, run.tree.meta, {&options, run.isStopped, scripts.byId})
+         pending::pendingChanges(checkout.emitted(), checkout.meta(),
+                                 {&decided.options, decided.observed.power.isStopped, scripts.byId})
              .items) {
-        const auto root = std::ranges::find(run.emission.roots, item.root, &lifecycle::Root::name);
-        if (item.inside.revoked.isEmpty() || root == run.emission.roots.end() ||
-            (root->mayApply && item.updatesAtBoot && run.isStopped.value(item.name)))
+        const auto root = std::ranges::find(decided.emission.roots, item.root, &lifecycle::Root::name);
+        if (item.inside.revoked.isEmpty() || root == decided.emission.roots.end() ||
+            (root->mayApply && item.updatesAtBoot && decided.observed.power.isStopped.value(item.name)))
             continue;
-        Advice advice = wayToRevoke(run, *root, item);
-        advice.sentence = run.conceal(notRevoked(item.name, item.inside.revoked)) + u' ' + advice.sentence;
-        result = run.report(Error{u"access.not-revoked"_s, offering(advice), {}, advice});
+        Advice advice = wayToRevoke(checkout, decided.observed.power, *root, item);
+        advice.sentence =
+            checkout.session.conceal(notRevoked(item.name, item.inside.revoked)) + u' ' + advice.sentence;
+        result = checkout.session.report(Error{u"access.not-revoked"_s, offering(advice), {}, advice});
     }
     return result;
 }
 
-StageResult requireApplyKeys(RunContext &run)
+StageResult requireApplyKeys(const Checkout &checkout, const Decided &decided)
 {
-    const model::ConfigMap &keys = run.emitted->settings.config;
+    const model::ConfigMap &keys = checkout.emitted().settings.config;
     QStringList missing;
-    for (const lifecycle::Root &root : std::as_const(run.emission.roots)) {
+    for (const lifecycle::Root &root : decided.emission.roots) {
         if (root.mayApply ||
-            !std::ranges::contains(run.forecast.items, root.name, &events::PendingItem::root))
+            !std::ranges::contains(decided.forecast.changes.items, root.name, &events::PendingItem::root))
             continue;
         const bool isStorage = lifecycle::itemKindOf(root) == aws::storagesKind;
         if (!(isStorage ? keys.applyStorage : keys.applyInstances).isSet)
             missing.append(isStorage ? u"`apply_storage: true`"_s : u"`apply_instances: true`"_s);
     }
     missing.removeDuplicates();
-    return missing.isEmpty() ? StageResult::Done
-                             : run.report(tr("The project does not allow these changes to be applied. Under "
-                                             "`config`, write %1.")
-                                              .arg(pending::ChangeText::list(missing)));
+    return missing.isEmpty()
+               ? StageResult::Done
+               : checkout.session.report(tr("The project does not allow these changes to be applied. Under "
+                                            "`config`, write %1.")
+                                             .arg(pending::ChangeText::list(missing)));
 }
 
 } // namespace csis::runs

@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/decisions.h"
 
 namespace csis::runs {
 
 /// Fails an apply after which someone keeps access that the configuration has taken away.
-StageResult requireRevocations(RunContext &run);
+StageResult requireRevocations(const Checkout &checkout, const Decided &decided);
 
 /// Fails `apply` if it has held changes back only because `apply_storage` or `apply_instances` is missing.
-StageResult requireApplyKeys(RunContext &run);
+StageResult requireApplyKeys(const Checkout &checkout, const Decided &decided);
 
 } // namespace csis::runs

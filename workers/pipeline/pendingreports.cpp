@@ -22,11 +22,11 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-pending::PendingChanges pendingIn(const RunContext &context, const LaunchScripts &scripts = {})
+pending::PendingChanges pendingIn(const Checkout &checkout, const Observation &seen,
+                                  const Decisions &decisions, const LaunchScripts &scripts = {})
 {
-    const lifecycle::RunOptions options = context.options();
-    return pending::pendingChanges(*context.emitted, context.tree.meta,
-                                   {&options, context.isStopped, scripts.byId});
+    return pending::pendingChanges(checkout.emitted(), checkout.meta(),
+                                   {&decisions.options, seen.power.isStopped, scripts.byId});
 }
 
 // Returns the keys. Only a plan knows the right value of a tag that the YAML does not declare.
@@ -50,11 +50,14 @@ QStringList takeValues(meta::ResourceRecord &record, const operations::ValuesInA
 }
 
 // The instances are planned last, which can be after the approval and after their volumes have changed.
-QList<events::PendingItem> driftForecast(const RunContext &context)
+QList<events::PendingItem> driftForecast(const Checkout &checkout, const Observation &seen,
+                                         const Decisions &decisions)
 {
-    meta::Resources resources(context.tree.meta);
+    if (!decisions.drift)
+        return {};
+    meta::Resources resources(checkout.meta());
     QHash<model::ItemRef, QStringList> drifted;
-    for (const auto &[item, values] : context.valuesInAws.asKeyValueRange()) {
+    for (const auto &[item, values] : decisions.drift->valuesInAws.asKeyValueRange()) {
         meta::ResourceRecord record = resources.find(item.kind, item.name);
         if (const QStringList keys = takeValues(record, values); !keys.isEmpty()) {
             resources.set(item.kind, item.name, record);
@@ -63,50 +66,51 @@ QList<events::PendingItem> driftForecast(const RunContext &context)
     }
     if (drifted.isEmpty())
         return {};
-    meta::MetaState actual = context.tree.meta;
+    meta::MetaState actual = checkout.meta();
     actual.files.insert(meta::file::resources, resources.record());
-    const lifecycle::RunOptions options = context.options();
     pending::PendingChanges pending =
-        pending::pendingChanges(*context.emitted, actual, {&options, context.isStopped});
+        pending::pendingChanges(checkout.emitted(), actual, {&decisions.options, seen.power.isStopped});
     pending.items.removeIf([&](const pending::Pending &item) { return !drifted.contains(item.ref()); });
     // If the YAML has taken the value over, nothing is left of that change.
-    for (const events::PendingItem &listed : context.forecast.items) {
+    for (const events::PendingItem &listed : decisions.forecast.changes.items) {
         if (drifted.contains(listed.ref()) && !pending.find(listed.ref()))
             pending.items.append(pending::Pending{{listed.root, listed.kind, listed.name}});
     }
     for (pending::Pending &item : pending.items) {
         for (const QString &key : drifted.value(item.ref()))
-            item.changedInAws.append(context.conceal(key));
+            item.changedInAws.append(checkout.session.conceal(key));
     }
-    return pending::forecastOf(pending, *context.emitted, actual, context.plannedRoots, cloud::cachedPrices())
+    return pending::forecastOf(pending, checkout.emitted(), actual, decisions.forecast.roots,
+                               cloud::cachedPrices())
         .items;
 }
 
 // Only instances that wait for their storages are planned after the approval. If AWS does not answer here,
 // their plan asks again.
-QList<events::PendingItem> portForecast(const RunContext &context)
+QList<events::PendingItem> portForecast(const Checkout &checkout, const Decisions &decisions)
 {
     QList<events::PendingItem> items;
-    if (!context.request.stateQuery ||
-        !std::ranges::contains(context.forecast.items, aws::storagesKind, &events::PendingItem::kind))
+    if (!checkout.request.stateQuery || !std::ranges::contains(decisions.forecast.changes.items,
+                                                               aws::storagesKind, &events::PendingItem::kind))
         return items;
-    const meta::Resources records(context.tree.meta);
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(*context.emitted)) {
-        const model::AwsRuntime *runtime = aws::runtimeOf(*context.emitted, *owner.builder);
+    const meta::Resources records(checkout.meta());
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(checkout.emitted())) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(checkout.emitted(), *owner.builder);
         QStringList ids;
         QStringList applied;
         for (const model::Instance *instance : owner.instances) {
-            ids.append(meta::instanceId(context.tree.meta, instance->name));
+            ids.append(meta::instanceId(checkout.meta(), instance->name));
             applied += entriesOfListValue(records.find(instance->kind, instance->name)
                                               .settings.value(model::internalPortsKey.toString()));
         }
-        if (!runtime || ids.join(QString()).isEmpty() || !context.plannedRoots.contains(owner.builder->name))
+        if (!runtime || ids.join(QString()).isEmpty() ||
+            !decisions.forecast.roots.contains(owner.builder->name))
             continue;
         // What the last apply opened was not opened in AWS, even if the YAML no longer has it.
         aws::RuntimeView known = aws::viewOf(*runtime);
         known.internalPorts += model::portRanges(applied);
         const auto ports = process::aside([&] {
-            return context.clientOf(*runtime).and_then(
+            return checkout.clientOf(*runtime).and_then(
                 [&](const cloud::AwsClient &client) { return cloud::openedPorts(client, ids, known); });
         });
         events::PendingItem shared{owner.builder->name, {}, owner.builder->name};
@@ -128,80 +132,85 @@ void addSnapshotTime(events::PendingItem &item, const LoadedTree &tree)
 
 } // namespace
 
-void sendForecast(RunContext &context)
+void sendForecast(const Checkout &checkout, const Observation &seen, Decisions &decisions)
 {
-    pending::PendingChanges pending = pendingIn(context);
+    for (const PlannedRoot &planned : std::as_const(decisions.roots))
+        decisions.forecast.roots.append(planned.root->name);
+    pending::PendingChanges pending = pendingIn(checkout, seen, decisions);
     // The survey of an account knows more than its record. A speculative plan has only the record.
     for (const pending::Pending &item : std::as_const(pending.items)) {
-        if (item.kind == aws::accountsKind && context.request.isSpeculative())
-            context.accountForecast.append(item);
+        if (item.kind == aws::accountsKind && checkout.request.isSpeculative())
+            decisions.forecast.accounts.append(item);
     }
     pending.items.removeIf([](const pending::Pending &item) { return item.kind == aws::accountsKind; });
     QStringList launching;
-    for (const lifecycle::Root &root : std::as_const(context.emission.roots)) {
-        if (root.mayApply && root.lifecycle == "instance-image"_L1 && !context.request.isShutdown)
+    for (const lifecycle::Root &root : std::as_const(decisions.emission.roots)) {
+        if (root.mayApply && root.lifecycle == "instance-image"_L1 && !checkout.request.isShutdown)
             launching.append(root.name);
     }
-    pending.items += pending::ephemeralLaunches(*context.emitted, context.tree.meta, launching);
-    context.forecast = pending::forecastOf(pending, *context.emitted, context.tree.meta, context.plannedRoots,
-                                           cloud::cachedPrices());
-    context.forecast.items += context.accountForecast;
-    for (const QString &root : std::as_const(context.plannedRoots))
-        context.forecastDigests.insert(root, forecastDigest(context, root));
-    context.forecast.drift = driftForecast(context) + portForecast(context);
-    for (QList<events::PendingItem> *items : {&context.forecast.items, &context.forecast.drift}) {
+    pending.items += pending::ephemeralLaunches(checkout.emitted(), checkout.meta(), launching);
+    decisions.forecast.changes = pending::forecastOf(pending, checkout.emitted(), checkout.meta(),
+                                                     decisions.forecast.roots, cloud::cachedPrices());
+    decisions.forecast.changes.items += decisions.forecast.accounts;
+    for (const QString &root : std::as_const(decisions.forecast.roots))
+        decisions.forecast.digests.insert(root,
+                                          forecastDigest(checkout.tree(), decisions.forecast.changes, root));
+    decisions.forecast.changes.drift =
+        driftForecast(checkout, seen, decisions) + portForecast(checkout, decisions);
+    for (QList<events::PendingItem> *items :
+         {&decisions.forecast.changes.items, &decisions.forecast.changes.drift}) {
         for (events::PendingItem &item : *items) {
             if (pending::RowText::verbOf(item) == pending::Verb::RollBack)
-                addSnapshotTime(item, context.tree);
+                addSnapshotTime(item, checkout.tree());
         }
     }
-    context.events.send(context.forecast);
+    checkout.session.events.send(decisions.forecast.changes);
 }
 
-void reportRemaining(const RunContext &context)
+void reportRemaining(const Checkout &checkout, const Observation &seen, const Decisions &decisions,
+                     pending::ApplyProgress progress)
 {
     const LaunchScripts scripts =
-        context.request.plans() && !context.stopped()
-            ? readLaunchScripts(*context.emitted, context.tree.meta, context.target.environment)
+        checkout.request.plans() && !checkout.session.stopped()
+            ? readLaunchScripts(checkout.emitted(), checkout.meta(), checkout.environment())
             : LaunchScripts();
-    pending::PendingChanges pending = pendingIn(context, scripts);
-    for (const events::PendingItem &account : context.accountForecast) {
-        if (!pending.find(account.ref()) &&
-            (context.progress.failures.contains(aws::moduleAddress(account.ref())) ||
-             !context.progress.roots.contains(account.root)))
+    pending::PendingChanges pending = pendingIn(checkout, seen, decisions, scripts);
+    for (const events::PendingItem &account : decisions.forecast.accounts) {
+        if (!pending.find(account.ref()) && (progress.failures.contains(aws::moduleAddress(account.ref())) ||
+                                             !progress.roots.contains(account.root)))
             pending.items.append(pending::Pending{account});
     }
     for (const QString &sentence : scripts.problems)
-        context.note(Notice::InstanceUnread, sentence);
+        checkout.session.note(Notice::InstanceUnread, sentence);
     // A plan has these in its summary, and an apply in what is left.
     for (const QString &sentence : pending.insideNotes()) {
         events::Note note = events::makeNote(Notice::PendingInside, sentence);
-        note.isDetail = !context.plannedRoots.isEmpty();
-        context.sendNote(note);
+        note.isDetail = !decisions.forecast.roots.isEmpty();
+        checkout.session.sendNote(note);
     }
-    if (!context.request.applies() || context.plannedRoots.isEmpty() || context.request.isShutdown)
+    if (!checkout.request.applies() || decisions.forecast.roots.isEmpty() || checkout.request.isShutdown)
         return;
-    pending::ApplyProgress progress = context.progress;
-    progress.hasFailed = !context.error.isEmpty() || context.stopped();
-    progress.isBlocked = context.blocked && !context.stepFailed && !context.stopped();
-    const events::Remaining remaining = pending::remainingOf(pending, context.tree.meta, progress);
+    progress.hasFailed = !checkout.session.error.isEmpty() || checkout.session.stopped();
+    progress.isBlocked =
+        checkout.session.blocked && !checkout.session.stepFailed && !checkout.session.stopped();
+    const events::Remaining remaining = pending::remainingOf(pending, checkout.meta(), progress);
     // A plan may have held more than the list, such as the repair of a change made in AWS.
     const bool isComplete =
-        !progress.hasFailed && std::ranges::all_of(context.plannedRoots, [&](const QString &root) {
+        !progress.hasFailed && std::ranges::all_of(decisions.forecast.roots, [&](const QString &root) {
             return progress.roots.contains(root);
         });
     if (remaining.isEmpty() && !isComplete)
         return;
     // An empty list tells readers of the events that everything is in effect.
-    if (!remaining.isEmpty() || events::meaningOf(context.notes) == events::Note::Meaning::Nothing)
-        context.events.send(remaining);
+    if (!remaining.isEmpty() || events::meaningOf(checkout.session.notes) == events::Note::Meaning::Nothing)
+        checkout.session.events.send(remaining);
     QList<model::ItemRef> blocked;
     for (const events::PendingItem &item : remaining.items) {
         if (!progress.refusals.value(aws::moduleAddress(item.ref())).isEmpty())
             blocked.append(item.ref());
     }
-    for (const QString &line : pending::ChangeText::conclusion(remaining, context.notes, blocked))
-        context.console.detail(line);
+    for (const QString &line : pending::ChangeText::conclusion(remaining, checkout.session.notes, blocked))
+        checkout.session.console.detail(line);
 }
 
 } // namespace csis::runs

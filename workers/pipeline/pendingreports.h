@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/decisions.h"
 
 // A run reports the pending changes before its plans, and again at its end.
 namespace csis::runs {
 
-void sendForecast(RunContext &context);
+void sendForecast(const Checkout &checkout, const Observation &seen, Decisions &decisions);
 /// Every run notes what is pending inside instances. An apply also says whether everything is in effect.
-void reportRemaining(const RunContext &context);
+void reportRemaining(const Checkout &checkout, const Observation &seen, const Decisions &decisions,
+                     pending::ApplyProgress progress);
 
 } // namespace csis::runs

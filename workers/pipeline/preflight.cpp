@@ -33,54 +33,54 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-bool isReplaced(const RunContext &context, const model::Instance &instance)
+bool isReplaced(const Checkout &checkout, const model::Instance &instance)
 {
-    const meta::MetaState &meta = context.tree.meta;
+    const meta::MetaState &meta = checkout.meta();
     return meta.pins.pendingReplacements.contains(instance.name) ||
-           (instance.imagePolicy == "follow"_L1 && lifecycle::InstanceUpdates(*context.emitted, meta)
+           (instance.imagePolicy == "follow"_L1 && lifecycle::InstanceUpdates(checkout.emitted(), meta)
                                                        .viewOf(instance)
                                                        .value_or(aws::InstanceView())
                                                        .replaced);
 }
 
-bool gainsBucket(const RunContext &context, const model::Instance &instance)
+bool gainsBucket(const Checkout &checkout, const model::Instance &instance)
 {
-    const meta::LaunchParameters launch = context.tree.meta.launchParams.value(instance.name);
+    const meta::LaunchParameters launch = checkout.meta().launchParams.value(instance.name);
     return std::ranges::any_of(instance.storages, [&](const model::StorageMapping &mapping) {
-        const model::Storage *storage = context.emitted->storage(mapping.storage);
+        const model::Storage *storage = checkout.emitted().storage(mapping.storage);
         return storage &&
-               context.emitted->builderAs<model::S3Builder>(config::BuilderClass::Storage, storage->type) &&
+               checkout.emitted().builderAs<model::S3Builder>(config::BuilderClass::Storage, storage->type) &&
                !std::ranges::contains(launch.mounts, storage->name, &meta::LaunchMount::storage);
     });
 }
 
-bool changesLaunches(const RunContext &context, const lifecycle::Root &root)
+bool changesLaunches(const Checkout &checkout, const lifecycle::Root &root)
 {
-    const meta::MetaState &meta = context.tree.meta;
+    const meta::MetaState &meta = checkout.meta();
     const meta::Resources resources(meta);
     const auto isChanged = [&](const model::Instance &instance) {
         const yaml::Record &record = resources.record()[instance.kind][instance.name];
         return instance.type == root.name &&
-               (!meta.launchParams.value(instance.name).launched || isReplaced(context, instance) ||
-                gainsBucket(context, instance) ||
+               (!meta.launchParams.value(instance.name).launched || isReplaced(checkout, instance) ||
+                gainsBucket(checkout, instance) ||
                 record[u"settings"_s][u"machine_type"_s].text() !=
-                    aws::machineTypeOf(*context.emitted, instance) ||
+                    aws::machineTypeOf(checkout.emitted(), instance) ||
                 record[u"tags"_s].has(aws::internetTag) != instance.internet ||
                 (!instance.sshFrom.isEmpty() && !record[u"settings"_s].has(aws::sshAddressKey)));
     };
     return !meta::appliedRoots(meta).contains(root.name) ||
-           std::ranges::any_of(context.emitted->instances, isChanged);
+           std::ranges::any_of(checkout.emitted().instances, isChanged);
 }
 
 // Empty if the instance can stay stopped.
-QString reasonToStart(const RunContext &context, const lifecycle::Root &root, const model::Instance &instance)
+QString reasonToStart(const Checkout &checkout, const lifecycle::Root &root, const model::Instance &instance)
 {
-    const meta::MetaState &meta = context.tree.meta;
+    const meta::MetaState &meta = checkout.meta();
     if (root.sanctions.contains(aws::moduleAddress(instance.ref()) + u".aws_instance.this"_s))
         return {};
     for (const model::StorageMapping &mapping : instance.storages) {
-        const model::Storage *storage = context.emitted->storage(mapping.storage);
-        if (storage && aws::couldMistakeAtBoot(*context.emitted, *storage, meta, instance.name))
+        const model::Storage *storage = checkout.emitted().storage(mapping.storage);
+        if (storage && aws::couldMistakeAtBoot(checkout.emitted(), *storage, meta, instance.name))
             return mistakenVolumeMessage(instance.name, storage->name);
     }
     for (const lifecycle::Step &step : root.deferred) {
@@ -89,8 +89,8 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
             continue;
         // `unmount storage --confirm` leaves one, which the step then checks.
         const QString receipt = gate::receiptPath(step.item + u':' + step.storage).value_or(QString());
-        if (!aws::updatesMountsAtBoot(*context.emitted, meta, step.item) &&
-            !QFile::exists(context.path(root.folder + u'/' + receipt)))
+        if (!aws::updatesMountsAtBoot(checkout.emitted(), meta, step.item) &&
+            !QFile::exists(checkout.path(root.folder + u'/' + receipt)))
             return tr("Instance '%1' is stopped, and would still try to mount '%2' when it boots. Run "
                       "`%3`, and apply again.")
                 .arg(step.item, step.storage, mention(Remedies::start(step.item)));
@@ -100,24 +100,24 @@ QString reasonToStart(const RunContext &context, const lifecycle::Root &root, co
 
 } // namespace
 
-live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &runtime,
-                            const QList<lifecycle::Root> &roots)
+live::Readiness readinessOf(const Checkout &checkout, const model::AwsRuntime &runtime,
+                            const QString &account, const QList<lifecycle::Root> &roots)
 {
-    const bool hasChanges = std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(context)));
-    aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, runtime);
+    const bool hasChanges = std::ranges::any_of(roots, std::bind_front(changesLaunches, std::cref(checkout)));
+    aws::BootstrapInputs needs = aws::bootstrapNeeds(checkout.emitted(), runtime);
     // Without an answer from STS, which was reported, the other requests would only fail too.
-    if ((!hasChanges && needs.lacksAccountId) || context.request.skipsReadiness ||
-        context.request.isSpeculative() || context.accounts.value(runtime.name).isEmpty())
+    if ((!hasChanges && needs.lacksAccountId) || checkout.request.skipsReadiness ||
+        checkout.request.isSpeculative() || account.isEmpty())
         return needs.lacksAccountId ? live::Readiness{{cloud::missingAccountId()}, {}} : live::Readiness();
-    needs.account = context.accounts.value(runtime.name);
+    needs.account = account;
     for (aws::InstanceNeeds &instance : needs.instances)
-        instance.isReplaced = isReplaced(context, *context.emitted->instance(instance.names.first()));
+        instance.isReplaced = isReplaced(checkout, *checkout.emitted().instance(instance.names.first()));
     return process::aside([&]() -> live::Readiness {
-        const auto client = context.clientOf(runtime);
+        const auto client = checkout.clientOf(runtime);
         if (!client)
             return {{}, {client.error().message}};
         const meta::PreparedAccount recorded =
-            aws::recordedAccount(*context.emitted, context.tree.meta, runtime.name);
+            aws::recordedAccount(checkout.emitted(), checkout.meta(), runtime.name);
         const cloud::AccountComparison comparison{*client, runtime, needs,
                                                   recorded.isEmpty() || recorded.revision == 0};
         if (!hasChanges) {
@@ -140,72 +140,71 @@ live::Readiness readinessOf(const RunContext &context, const model::AwsRuntime &
     });
 }
 
-StageResult checkStoppedInstances(RunContext &context)
+StageResult checkStoppedInstances(const Checkout &checkout, const QList<lifecycle::Root> &roots,
+                                  const PowerStates &power)
 {
     StageResult result = StageResult::Done;
-    const QList<lifecycle::Root> &roots = context.emission.roots;
-    for (const model::Instance &instance : context.emitted->instances) {
+    for (const model::Instance &instance : checkout.emitted().instances) {
         const auto root = std::ranges::find(roots, instance.type, &lifecycle::Root::name);
-        if (root == roots.end() || !context.isStopped.value(instance.name))
+        if (root == roots.end() || !power.isStopped.value(instance.name))
             continue;
-        QString reason = reasonToStart(context, *root, instance);
+        QString reason = reasonToStart(checkout, *root, instance);
         Advice advice{tr("Instance %1 is stopped, and must run for this change of its storages. Start "
                          "it, and review again.")
                           .arg(instance.name),
                       {Remedies::start(instance.name)}};
-        if (aws::mustSecureSsh(context.tree.meta, instance) && !isReplaced(context, instance)) {
+        if (aws::mustSecureSsh(checkout.meta(), instance) && !isReplaced(checkout, instance)) {
             advice = aws::startToSecureSsh(instance.name);
             reason = offering(advice);
         }
         if (reason.isEmpty())
             continue;
-        if (context.request.applies())
-            result = context.block({u"stopped"_s, reason, advice});
+        if (checkout.request.applies())
+            result = checkout.session.block({u"stopped"_s, reason, advice});
         else
-            context.warn(Notice::WouldBlock, reason, {.item = instance.ref(), .advice = advice});
+            checkout.session.warn(Notice::WouldBlock, reason, {.item = instance.ref(), .advice = advice});
     }
     return result;
 }
 
-void noteInstancesLeftStopped(RunContext &context)
+void noteInstancesLeftStopped(const Checkout &checkout, const Observation &seen,
+                              const events::Forecast &forecast)
 {
-    if (!context.stepFailed)
+    if (!checkout.session.stepFailed)
         return;
-    const QHash<QString, bool> before = context.isStopped;
     const std::stop_source interrupted =
-        std::exchange(context.stopSource, {}); // Ctrl+C can leave one stopped, too
-    typesOfStoppedInstances(context);
-    context.stopSource = interrupted;
-    for (const events::PendingItem &item : context.forecast.items + context.forecast.drift) {
-        if (item.kind != aws::instancesKind || before.value(item.name, true) ||
-            !context.isStopped.value(item.name) || pending::consequenceOf(item) < Consequence::Restart)
+        std::exchange(checkout.session.stopSource, {}); // Ctrl+C can leave one stopped, too
+    const PowerStates power = askPowerStates(checkout, seen.accounts);
+    checkout.session.stopSource = interrupted;
+    for (const events::PendingItem &item : forecast.items + forecast.drift) {
+        if (item.kind != aws::instancesKind || seen.power.isStopped.value(item.name, true) ||
+            !power.isStopped.value(item.name) || pending::consequenceOf(item) < Consequence::Restart)
             continue;
         const Remedy start = Remedies::start(item.name);
         const events::Note note = events::makeNote(
             Notice::LeftStopped,
             offering({tr("The failed change has left instance %1 stopped.").arg(item.name), {start}}),
             {.item = item.ref(), .advice = {{}, {start}}});
-        if (!std::ranges::contains(context.notes, note.message, &events::Note::message))
-            context.sendNote(note);
+        if (!std::ranges::contains(checkout.session.notes, note.message, &events::Note::message))
+            checkout.session.sendNote(note);
     }
 }
 
-QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
+PowerStates askPowerStates(const Checkout &checkout, const AccountIds &accounts)
 {
-    QMap<QString, QString> types;
-    if (!context.request.plans() || context.request.isShutdown ||
-        !context.request.lifecycles.contains(lifecycle::Lifecycle::InstanceImage))
-        return types;
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(*context.emitted)) {
-        const model::AwsRuntime *runtime = aws::runtimeOf(*context.emitted, *owner.builder);
+    PowerStates power;
+    if (!checkout.request.launches())
+        return power;
+    for (const aws::InstanceOwner &owner : aws::instanceOwners(checkout.emitted())) {
+        const model::AwsRuntime *runtime = aws::runtimeOf(checkout.emitted(), *owner.builder);
         QHash<QString, const model::Instance *> byId;
         for (const model::Instance *instance : owner.instances)
-            byId.insert(meta::instanceId(context.tree.meta, instance->name), instance);
+            byId.insert(meta::instanceId(checkout.meta(), instance->name), instance);
         byId.remove(QString());
-        if (!runtime || byId.isEmpty() || context.accounts.value(runtime->name).isEmpty())
+        if (!runtime || byId.isEmpty() || accounts.value(runtime->name).isEmpty())
             continue;
         const auto stopped = process::aside([&] {
-            return context.clientOf(*runtime).and_then([](const cloud::AwsClient &client) {
+            return checkout.clientOf(*runtime).and_then([](const cloud::AwsClient &client) {
                 return cloud::describeInstances(
                     client, cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
             });
@@ -213,30 +212,30 @@ QMap<QString, QString> typesOfStoppedInstances(RunContext &context)
         if (!stopped)
             continue;
         for (const model::Instance *instance : std::as_const(byId))
-            context.isStopped.insert(instance->name, false);
+            power.isStopped.insert(instance->name, false);
         for (const live::Element &found : *stopped) {
             const model::Instance *instance = byId.value(found["instanceId"_L1].text);
             if (!instance)
                 continue;
-            context.isStopped.insert(instance->name, true);
+            power.isStopped.insert(instance->name, true);
             if (const QString &type = found["instanceType"_L1].text;
-                type != aws::machineTypeOf(*context.emitted, *instance))
-                types.insert(instance->name, type);
+                type != aws::machineTypeOf(checkout.emitted(), *instance))
+                power.stoppedTypes.insert(instance->name, type);
         }
     }
-    return types;
+    return power;
 }
 
-StageResult checkStateBucket(RunContext &context)
+StageResult checkStateBucket(const Checkout &checkout, bool &isMissing)
 {
     QStringList missing;
-    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
-        aws::BootstrapInputs needs = aws::bootstrapNeeds(*context.emitted, *runtime);
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(checkout.emitted())) {
+        aws::BootstrapInputs needs = aws::bootstrapNeeds(checkout.emitted(), *runtime);
         const qsizetype count = needs.stateBuckets.size();
-        if (context.request.target != Target::Cloud || count == 0)
+        if (checkout.request.target != Target::Cloud || count == 0)
             return StageResult::Done;
         const Result<void> asked = process::aside([&] {
-            return context.clientOf(*runtime).and_then(
+            return checkout.clientOf(*runtime).and_then(
                 [&](const cloud::AwsClient &client) { return cloud::dropExistingBuckets(client, needs); });
         });
         if (!asked || needs.lacksAccountId || needs.stateBuckets.size() < count)
@@ -246,32 +245,32 @@ StageResult checkStateBucket(RunContext &context)
     if (missing.isEmpty())
         return StageResult::Done;
     missing.removeDuplicates();
-    const QString buckets = context.conceal(missing.join(u", "_s));
-    if (!lifecycle::deployedItems(context.tree.meta).isEmpty())
-        return context.report(
+    const QString buckets = checkout.session.conceal(missing.join(u", "_s));
+    if (!lifecycle::deployedItems(checkout.meta()).isEmpty())
+        return checkout.session.report(
             tr("The state bucket %1 does not exist, but meta-state has deployed items. Without their state, "
                "nothing can be deleted. Check the bucket's name and the account, or restore the bucket.")
                 .arg(buckets));
-    context.lacksStateBucket = true;
-    context.console.say(
+    isMissing = true;
+    checkout.session.console.say(
         tr("The state bucket %1 does not exist, so there are no instances or storages to delete.")
             .arg(buckets));
     return StageResult::Done;
 }
 
-live::AccountLook lookForLaunchSources(const RunContext &context)
+live::AccountLook lookForLaunchSources(const Checkout &checkout, const AccountIds &accounts)
 {
     live::AccountLook look{.hasOnlySources = true};
-    if (!context.request.plans() || !context.tree.loads || context.request.skipsReadiness)
+    if (!checkout.request.plans() || !checkout.tree().loads || checkout.request.skipsReadiness)
         return look;
-    QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(*context.emitted, context.tree.meta);
-    sources.removeIf([&](const lifecycle::LaunchSource &one) { return !context.covers(one.item); });
-    for (const model::AwsRuntime *runtime : config::awsRuntimes(*context.emitted)) {
-        if (context.accounts.value(runtime->name).isEmpty() ||
+    QList<lifecycle::LaunchSource> sources = lifecycle::launchSources(checkout.emitted(), checkout.meta());
+    sources.removeIf([&](const lifecycle::LaunchSource &one) { return !checkout.request.covers(one.item); });
+    for (const model::AwsRuntime *runtime : config::awsRuntimes(checkout.emitted())) {
+        if (accounts.value(runtime->name).isEmpty() ||
             !std::ranges::contains(sources, runtime->name, &lifecycle::LaunchSource::runtime))
             continue;
         look.unusableSources.insert(runtime->name, process::aside([&] {
-                                        return context.clientOf(*runtime).and_then(
+                                        return checkout.clientOf(*runtime).and_then(
                                             [&](const cloud::AwsClient &client) {
                                                 return cloud::unusableSources(client, sources, runtime->name);
                                             });

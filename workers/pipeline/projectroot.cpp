@@ -20,13 +20,11 @@
 #include "workers/files/materialize.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
-#include "workers/pipeline/reviewfile.h"
+#include "workers/pipeline/planblocks.h"
 #include "workers/pipeline/roottags.h"
-#include "workers/pipeline/runchecks.h"
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/pipeline/stateexpectation.h"
-#include "workers/pipeline/testedprovider.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/lockblock.h"
@@ -41,10 +39,12 @@ namespace csis::runs {
 
 using lifecycle::StepKind;
 
-ProjectRoot::ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling)
-    : RootRun(context, planned.deferred), m_context(context), m_root(*planned.root),
-      m_sibling(std::move(sibling)), m_recorder(context, m_root), m_termination(context.inputsOf(m_root)),
-      m_registrations(context.inputsOf(m_root), context.emission)
+ProjectRoot::ProjectRoot(Checkout &checkout, const Decided &decided, const PlannedRoot &planned,
+                         Applied &applied, Approvals &approvals, TestedProvider &provider, QString sibling)
+    : ReviewedRun(checkout, planned.deferred), m_decided(decided), m_applied(applied), m_approvals(approvals),
+      m_provider(provider), m_root(*planned.root), m_sibling(std::move(sibling)),
+      m_recorder(checkout, decided.observed, decided, m_root), m_termination(checkout.inputsOf(m_root)),
+      m_registrations(checkout.inputsOf(m_root), decided.emission)
 {
 }
 
@@ -52,13 +52,13 @@ Result<QString> ProjectRoot::workingCopy(const PlannedStep &step)
 {
     if (step.kind == StepKind::Init)
         shareLockFile(m_sibling, folder());
-    return m_context.workingCopy(m_root).transform_error(
+    return m_checkout.workingCopy(m_root).transform_error(
         [](const Error &error) { return Error{error.id, u"materialize: "_s + error.message}; });
 }
 
 QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
 {
-    const RunRequest &request = m_context.request;
+    const RunRequest &request = m_checkout.request;
     if (step.kind == StepKind::Init)
         return !request.upgradeProviders && !request.migrateState.contains(name()) &&
                        isInitialized(step.process, {request.root, request.project()})
@@ -83,13 +83,13 @@ QString ProjectRoot::reasonToSkip(const PlannedStep &step) const
     if (isUnneeded(terraform::EffectKind::AssignAddresses))
         return tr("no instance lacks its address");
     // The first apply creates the state, which other root modules read.
-    return meta::appliedRoots(m_context.tree.meta).contains(name()) ? RootRun::reasonToSkip(step) : QString();
+    return meta::appliedRoots(m_checkout.meta()).contains(name()) ? RootRun::reasonToSkip(step) : QString();
 }
 
 Result<void> ProjectRoot::beforeStep(PlannedStep &step)
 {
-    if (m_context.request.isSpeculative()) {
-        if (Result<void> isolated = isolateStep(step, m_root, m_context.request.root); !isolated)
+    if (m_checkout.request.isSpeculative()) {
+        if (Result<void> isolated = isolateStep(step, m_root, m_checkout.request.root); !isolated)
             return isolated;
     }
     m_pass.adapt(step);
@@ -97,25 +97,25 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
         lifecycle::itemKindOf(m_root) == aws::instancesKind) {
         if (Result<void> added = files::addUntilNextRefresh(
                 folder(), u"csis_postponed_override.tf"_s,
-                aws::placeholderOutputs(m_context.emitted->forEmission(), m_pass.postponed));
+                aws::placeholderOutputs(m_checkout.emitted().forEmission(), m_pass.postponed));
             !added)
             return added;
     }
-    preferTestedProvider(m_context, step, m_root);
+    m_provider.prefer(step, m_root);
     if (step.kind == StepKind::ListEffects) {
         step.process.arguments += {u"--plan-json"_s, planJsonPath()};
-        for (const QString &item : std::as_const(m_context.request.undeclare))
+        for (const QString &item : m_decided.options.undeclared)
             step.process.arguments += {u"--undeclare"_s, item};
     }
     const Result<void> guarded = guardStep(step);
     if (const auto &backend = m_recorder.backend().backend(); backend && step.kind == StepKind::Plan) {
         if (const std::optional<QByteArray> state = backend->lastState())
-            m_context.runner->providers().expectState(step.process.folder, *state);
+            m_session.runner->providers().expectState(step.process.folder, *state);
     }
     if (const auto &backend = m_recorder.backend().backend())
         repeatIfStateIsMissed(
             step, backend,
-            lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, m_root).isEmpty());
+            lifecycle::unappliedProducers(m_checkout.emitted(), m_checkout.meta(), m_root).isEmpty());
     if (!guarded || step.kind != StepKind::Apply)
         return guarded;
     m_termination.lift();
@@ -154,12 +154,12 @@ Result<void> ProjectRoot::guardStep(const PlannedStep &step)
 
 operations::PlanChecks ProjectRoot::checks() const
 {
-    return {m_gatedPlan, m_root, *m_context.emitted, m_context.tree.meta, m_context.request.allowedChanges};
+    return {m_gatedPlan, m_root, m_checkout.emitted(), m_checkout.meta(), m_decided.options.allowedChanges};
 }
 
 QList<gate::Block> ProjectRoot::duplicates() const
 {
-    return duplicateBlocks(m_context.inputsOf(m_root), m_context.accounts.value(m_root.runtime),
+    return duplicateBlocks(m_checkout.inputsOf(m_root), m_approvals.accountOf(m_root.runtime),
                            checks().createdItems());
 }
 
@@ -174,9 +174,9 @@ QList<gate::Block> ProjectRoot::reviewPlan()
     if (hasChanges())
         terms.insert(approvalTerms().value_or(gate::PlanTerms()));
 
-    m_context.plannedTerms.roots.insert(reviewKey(m_context, m_steps.parent.id), terms);
+    setReviewedPlan(terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
-        m_context.note(
+        m_session.note(
             Notice::UnencryptedRoot,
             offering({tr("These instances have an unencrypted root volume: %1. Replacing an instance gives "
                          "it an encrypted one, and the files on the old one are lost.")
@@ -185,32 +185,33 @@ QList<gate::Block> ProjectRoot::reviewPlan()
             {.arguments = {{u"instances"_s, names.join(u", "_s)}},
              .advice = {{}, {Remedies::replace(names.first())}}});
     for (const events::Note &note : checks().backupNotes())
-        m_context.sendNote(note);
-    for (const QString &note : operations::foreignTagNotes(m_gatedPlan, m_context.tree.meta))
-        m_context.note(Notice::ForeignTags, note);
+        m_session.sendNote(note);
+    for (const QString &note : operations::foreignTagNotes(m_gatedPlan, m_checkout.meta()))
+        m_session.note(Notice::ForeignTags, note);
     for (const events::Note &note : operations::lostRootTagNotes(m_gatedPlan))
-        m_context.sendNote(note);
+        m_session.sendNote(note);
 
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
         blocks = duplicates();
     else if (hasChanges() && !m_recorder.backend().isShared())
         blocks = checks().policyTagBlocks();
-    blocks += checks().otherResourceBlocks(m_context.removals) + checks().unimportedBlocks() +
+    blocks += checks().otherResourceBlocks(m_decided.removals) + checks().unimportedBlocks() +
               checks().startBlocks() + checks().formatBlocks() + checks().homeBlocks() +
-              checks().restorationBlocks(m_context.request.restoredUsers) +
-              missingRoleBlocks(m_context, m_root, m_gatedPlan.resources);
+              checks().restorationBlocks(m_decided.options.restoredUsers) +
+              missingRoleBlocks(m_checkout.inputsOf(m_root), m_gatedPlan.resources, m_applied.promisedRoles,
+                                m_needsPromisedRole);
     for (gate::Block &block : blocks) {
-        block.message = m_context.conceal(block.message);
-        block.address = m_context.conceal(block.address);
-        block.advice.sentence = m_context.conceal(block.advice.sentence);
+        block.message = m_session.conceal(block.message);
+        block.address = m_session.conceal(block.address);
+        block.advice.sentence = m_session.conceal(block.advice.sentence);
     }
     if ((hasChanges() || !terms.isEmpty()) && !isWithinApproval())
-        blocks += unreviewedBlocks(m_context, m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
+        blocks += m_approvals.unreviewedBlocks(m_steps.parent, terms, m_gate, runFile(u".plan.json"_s));
     if (const QString problem =
             m_gate.sideEffects.isEmpty() ? QString() : m_recorder.backend().leaseProblem();
         !problem.isEmpty())
-        m_context.note(Notice::NoLease,
+        m_session.note(Notice::NoLease,
                        tr("Nothing keeps other runs out while this one works, so the plan is checked again "
                           "before each step. Cause: %1")
                            .arg(problem),
@@ -222,7 +223,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
 {
     using enum ApplyRecorder::Outcome;
     if (step.kind == StepKind::Init && outcome.ok())
-        markInitialized(step.process, {m_context.request.root, m_context.request.project()});
+        markInitialized(step.process, {m_checkout.request.root, m_checkout.request.project()});
     else if (step.kind == StepKind::Plan)
         explainFailedPlan(outcome.exitCode);
     else if (step.kind == StepKind::ListEffects)
@@ -233,7 +234,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
         m_registrations.retire(outcome.ok());
     if (step.kind == StepKind::Apply || step.kind == StepKind::Transition || step.kind == StepKind::Unmount)
         m_audit.noteStep(m_gate);
-    m_context.hasApplied |= step.kind == StepKind::Apply;
+    m_applied.hasApplied |= step.kind == StepKind::Apply;
     m_isPlanApplied = m_isPlanApplied || step.kind == StepKind::Apply;
     m_hasSentUpdates |= RootPass::carriesOut(step, events::EffectKind::UpdateInstances);
     m_hasGranted |= RootPass::carriesOut(step, events::EffectKind::GrantAccess);
@@ -246,7 +247,7 @@ Result<void> ProjectRoot::afterStep(const PlannedStep &step, const process::Outc
             u"state.absent"_s,
             tr("OpenTofu finds no state for %1, although this run has read one. Nothing was changed "
                "there. Run again.")
-                .arg(lifecycle::shownName(*m_context.emitted, name())));
+                .arg(lifecycle::shownName(m_checkout.emitted(), name())));
     return {};
 }
 
@@ -259,7 +260,7 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
             return;
         for (const events::SideEffect &effect : std::as_const(m_gate.sideEffects)) {
             if (effect.kind == events::EffectKind::Detach)
-                m_context.changedOutsidePlans.insert(effect.id);
+                m_applied.changedOutsidePlans.insert(effect.id);
         }
         // The saved plan would detach and attach them at the same time.
         if (movesVolumes)
@@ -267,18 +268,18 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
         return;
     }
     m_hasFailedAtItem = step.kind == StepKind::Apply || !step.item.isEmpty();
-    const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));
+    const QString log = QString::fromUtf8(contentsOf(m_session.folder->log(step.id)));
     // A local state is locked only while its holder lives.
     if (const std::optional<StateLock> lock = StateLock::in(log);
         lock && m_recorder.backend().isShared() && !m_root.location.startsWith("local:"_L1))
-        m_context.block(lockBlock(name(), *lock));
+        m_session.block(lockBlock(name(), *lock));
     for (const auto &error : runreview::FailureCause::errorsIn(log)) {
         const QString module = moduleCallOf(error.address);
-        const QList<events::PendingItem> &pending = m_context.forecast.items;
+        const QList<events::PendingItem> &pending = m_decided.forecast.changes.items;
         const auto failed = std::ranges::find(
             pending, module, [](const events::PendingItem &one) { return aws::moduleAddress(one.ref()); });
         if (failed != pending.end())
-            m_context.progress.failures.insert(
+            m_applied.progress.failures.insert(
                 module, {u"apply.failed"_s,
                          tr("That failed: %1").arg(offering(error.advice(failed->name))),
                          {},
@@ -286,18 +287,18 @@ void ProjectRoot::goOnAfter(const PlannedStep &step, bool succeeded)
     }
     const QString item = m_pass.itemOf(step);
     // After another side effect, the generated files may no longer describe what is left to do.
-    if (item.isEmpty() || m_outcome || m_context.stopped() || m_pass.hasDone(StepKind::Transition))
+    if (item.isEmpty() || m_outcome || m_session.stopped() || m_pass.hasDone(StepKind::Transition))
         return;
-    const QStringList names = operations::withReceivers(m_root, *m_context.emitted, m_context.tree.meta,
+    const QStringList names = operations::withReceivers(m_root, m_checkout.emitted(), m_checkout.meta(),
                                                         m_pass.postponed + QStringList{item});
     const bool hasOtherWork =
         checks().changesOtherThan(names) ||
         std::ranges::any_of(m_gate.sideEffects, [&](const events::SideEffect &one) {
             return one.kind == events::EffectKind::UpdateInstances && !names.contains(one.item.name);
         });
-    if (!hasOtherWork || !operations::canPostpone(m_root, m_context.tree.meta, names))
+    if (!hasOtherWork || !operations::canPostpone(m_root, m_checkout.meta(), names))
         return;
-    m_context.console.say(tr("%1: going on without %2").arg(name(), names.join(u", "_s)));
+    m_session.console.say(tr("%1: going on without %2").arg(name(), names.join(u", "_s)));
     m_pass.postponed = names;
     startNextPass();
 }
@@ -312,7 +313,7 @@ bool ProjectRoot::changesOutputOf(const QString &storage) const
 void ProjectRoot::applyAllBut(const QStringList &names)
 {
     if (!m_root.mayApply || !checks().changesOtherThan(names) ||
-        !operations::canPostpone(m_root, m_context.tree.meta, names) || !requireApproval())
+        !operations::canPostpone(m_root, m_checkout.meta(), names) || !requireApproval())
         return;
     m_pass.postponed = names;
     startNextPass();
@@ -320,7 +321,7 @@ void ProjectRoot::applyAllBut(const QStringList &names)
     if (status() != Status::Ok || m_hasFailedAtItem)
         return;
     noteFinishedItems();
-    if (m_context.require(m_recorder.recordPass()) != StageResult::Done)
+    if (m_session.require(m_recorder.recordPass()) != StageResult::Done)
         return setStatus(Status::Failed);
     m_outcome.reset();
     m_pass.postponed.clear();
@@ -332,7 +333,7 @@ void ProjectRoot::noteFinishedItems()
     const bool hasFailed = m_outcome == ApplyRecorder::Outcome::Partial;
     QSet<model::ItemRef> items = m_pass.finishedItems(
         m_appliedPlan, hasFailed
-                           ? std::optional(QString::fromUtf8(contentsOf(m_context.folder->log(m_applyStep))))
+                           ? std::optional(QString::fromUtf8(contentsOf(m_session.folder->log(m_applyStep))))
                            : std::nullopt);
     for (const events::SideEffect &effect : std::as_const(m_gate.sideEffects)) {
         if (effect.kind == events::EffectKind::AssignAddresses && !m_pass.hasDone(effect.kind))
@@ -343,8 +344,8 @@ void ProjectRoot::noteFinishedItems()
 
 void ProjectRoot::explainFailedPlan(int exitCode) const
 {
-    if (exitCode == 2 && m_context.request.migrateState.contains(name()))
-        m_context.console.say(tr("%1: the plan at the new location shows changes, so the migration is not "
+    if (exitCode == 2 && m_checkout.request.migrateState.contains(name()))
+        m_session.console.say(tr("%1: the plan at the new location shows changes, so the migration is not "
                                  "recorded; the old state is untouched")
                                   .arg(name()));
     if (exitCode != 1)
@@ -352,9 +353,9 @@ void ProjectRoot::explainFailedPlan(int exitCode) const
     forgetInitialized(folder());
     // OpenTofu reports only that a state is missing.
     const QStringList producers =
-        lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, m_root);
+        lifecycle::unappliedProducers(m_checkout.emitted(), m_checkout.meta(), m_root);
     if (!producers.isEmpty())
-        m_context.console.say(tr("%1 reads the state of %2, which no run has applied yet; apply that first")
+        m_session.console.say(tr("%1 reads the state of %2, which no run has applied yet; apply that first")
                                   .arg(name(), producers.join(u", "_s)));
 }
 
@@ -363,18 +364,18 @@ void ProjectRoot::readGateResult(const process::Outcome &outcome)
     RootRun::readGateResult(outcome);
     for (events::Change &change : m_gate.changes) {
         change.declaredBy = m_root.sanctions.value(change.sanctionedBy);
-        if (QStringList &advice = m_context.progress.refusals[moduleCallOf(change.address)];
+        if (QStringList &advice = m_applied.progress.refusals[moduleCallOf(change.address)];
             !change.explanation.isEmpty() && !advice.contains(change.explanation))
             advice.append(change.explanation);
     }
     for (const gate::ResourceChange &one : std::as_const(m_gatedPlan.drift)) {
         if (m_gate.drift &&
-            m_context.changedOutsidePlans.contains(one.before["volume_id"_L1].toString(one.priorId()))) {
+            m_applied.changedOutsidePlans.contains(one.before["volume_id"_L1].toString(one.priorId()))) {
             m_gate.drift->vanished.removeAll(one.address);
             m_gate.drift->changed.removeAll(one.address);
         }
     }
-    if (const meta::AppliedRoot applied = meta::appliedRoots(m_context.tree.meta).value(name());
+    if (const meta::AppliedRoot applied = meta::appliedRoots(m_checkout.meta()).value(name());
         m_gate.drift && std::ranges::any_of(applied.revoked, [&](const meta::Revocation &one) {
             return one.run >= applied.run;
         }))
@@ -389,7 +390,7 @@ void ProjectRoot::readGateResult(const process::Outcome &outcome)
 void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcome &outcome)
 {
     if (outcome.ok()) {
-        const Concealer concealer(m_context.opened);
+        const Concealer concealer(m_session.opened);
         const QString file = folder() + u'/' + sideEffectsFile;
         const QByteArray listed = concealer.isNeeded() ? concealer.json(contentsOf(file)) : contentsOf(file);
         const QJsonValue effects = QJsonDocument::fromJson(listed)["effects"_L1];
@@ -400,7 +401,7 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
             [](const events::SideEffect &one) { return one.kind == events::EffectKind::CheckDetached; });
     } else {
         // The log begins with the command line.
-        const QString log = QString::fromUtf8(contentsOf(m_context.folder->log(step.id)));
+        const QString log = QString::fromUtf8(contentsOf(m_session.folder->log(step.id)));
         m_gate.verdict = status() == Status::Refused ? gate::Outcome::Refused : gate::Outcome::NotEvaluated;
         m_gate.rule = u"side-effect"_s;
         m_gate.blocks = {{m_gate.rule, log.trimmed().section(u'\n', 1)}};
@@ -412,13 +413,15 @@ void ProjectRoot::readSideEffects(const PlannedStep &step, const process::Outcom
 // The apply check compares the generated files and the modules.
 Result<void> ProjectRoot::checkStillCurrent()
 {
-    return m_context.confirmApproval(m_root);
+    return m_approvals.confirm(m_root).transform(
+        [this] { m_recorder.setAccount(m_approvals.accountOf(m_root.runtime)); });
 }
 
 Result<void> ProjectRoot::record()
 {
     Result<void> recorded = recordOutcome();
-    m_audit.close(recorded ? status() : Status::Failed);
+    if (const auto entry = m_audit.entry(recorded ? status() : Status::Failed))
+        m_applied.history.append(*entry);
     return recorded;
 }
 
@@ -437,17 +440,17 @@ Result<void> ProjectRoot::recordOutcome()
         m_outcome = Partial;
     if (!m_outcome)
         return {};
-    const meta::MetaState before = m_context.tree.meta;
+    const meta::MetaState before = m_checkout.meta();
     Result<void> confirmed;
     const Result<void> recorded =
         m_recorder.record(m_outcome == Applied && status() != Status::Ok ? Incomplete : *m_outcome, [&] {
             const auto audit = qScopeGuard(
                 [&] { m_audit.share(confirmed && checkEphemerals() ? status() : Status::Failed); });
-            if (m_outcome == Unchanged || m_context.stopped())
+            if (m_outcome == Unchanged || m_session.stopped())
                 return;
             const Result<void> granted =
-                m_hasGranted ? Result<void>() : grantAfterFailure(m_context, m_root, m_gate.sideEffects);
-            confirmed = awaitReports(m_context, m_root, before, m_appliedPlan,
+                m_hasGranted ? Result<void>() : grantAfterFailure(m_checkout, m_root, m_gate.sideEffects);
+            confirmed = awaitReports(m_checkout, m_root, before, m_appliedPlan,
                                      m_hasSentUpdates ? QList<events::SideEffect>() : m_gate.sideEffects,
                                      m_applyStep);
             confirmed = granted.and_then([&] { return confirmed; });
@@ -457,28 +460,28 @@ Result<void> ProjectRoot::recordOutcome()
     if (!recorded && m_outcome == Unchanged && recorded.error().id == "run.stale"_L1)
         return recorded;
     if (!recorded)
-        return failure(recorded.error().id,
-                       tr("%1 was applied but not recorded: %2")
-                           .arg(lifecycle::shownName(*m_context.emitted, name()), recorded.error().message));
+        return failure(recorded.error().id, tr("%1 was applied but not recorded: %2")
+                                                .arg(lifecycle::shownName(m_checkout.emitted(), name()),
+                                                     recorded.error().message));
     if (m_outcome != Partial && status() == Status::Ok)
-        m_context.progress.roots.append(name());
+        m_applied.progress.roots.append(name());
     if (m_outcome != Partial)
         m_termination.lift();
     m_termination.enforce();
     if (wasApplied)
         m_registrations.addAltNames();
     if (confirmed && wasApplied && m_recorder.state())
-        confirmed = requireRootTags(m_context, m_root, m_appliedPlan, *m_recorder.state());
+        confirmed = requireRootTags(m_checkout, m_root, m_appliedPlan, *m_recorder.state());
     return confirmed && status() == Status::Ok ? checkEphemerals() : confirmed;
 }
 
 // A receipt is valid for one detach only.
 void ProjectRoot::dropReceipts() const
 {
-    for (const QString &copy : {QDir(m_context.request.root).absoluteFilePath(m_root.folder), folder()}) {
+    for (const QString &copy : {QDir(m_checkout.request.root).absoluteFilePath(m_root.folder), folder()}) {
         const QString path = copy + u'/' + gate::receiptFolder;
         if (QFileInfo(path).isSymLink() ? !QFile::remove(path) : !QDir(path).removeRecursively())
-            m_context.console.say(tr("Cannot remove the used unmount receipts in %1").arg(path));
+            m_session.console.say(tr("Cannot remove the used unmount receipts in %1").arg(path));
     }
 }
 
@@ -487,11 +490,11 @@ void ProjectRoot::dropReceipts() const
 Result<void> ProjectRoot::checkEphemerals() const
 {
     QStringList failures;
-    for (const model::Instance &instance : m_context.emitted->instances) {
+    for (const model::Instance &instance : m_checkout.emitted().instances) {
         if (!instance.ephemeral || instance.type != name())
             continue;
         const yaml::Record last =
-            operations::lastVerification(m_context.tree.meta, instance.name, m_context.id);
+            operations::lastVerification(m_checkout.meta(), instance.name, m_session.id);
         if (!last.isNull() && !last[u"ok"_s].boolean())
             failures.append(u"instance %1 failed verification: %2"_s.arg(instance.name,
                                                                          operations::recordedFaults(last)));

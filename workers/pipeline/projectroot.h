@@ -7,16 +7,20 @@
 #include "workers/instances/terminationprotection.h"
 #include "workers/pipeline/applyaudit.h"
 #include "workers/pipeline/applyrecorder.h"
+#include "workers/pipeline/approvals.h"
+#include "workers/pipeline/reviewedrun.h"
 #include "workers/pipeline/rootpass.h"
+#include "workers/pipeline/testedprovider.h"
 
 namespace csis::runs {
 
 /// A generated root module in a run of its project. It adds side effects, the account check and meta-state.
-class ProjectRoot : public RootRun
+class ProjectRoot : public ReviewedRun
 {
 public:
     /// `sibling` is an initialized working copy whose providers can be reused.
-    ProjectRoot(RunContext &context, const PlannedRoot &planned, QString sibling);
+    ProjectRoot(Checkout &checkout, const Decided &decided, const PlannedRoot &planned, Applied &applied,
+                Approvals &approvals, TestedProvider &provider, QString sibling);
 
     const lifecycle::Root &root() const { return m_root; }
     bool hasEffect(events::EffectKind kind) const
@@ -27,6 +31,9 @@ public:
     bool changesOutputOf(const QString &storage) const;
     /// Whether it failed in carrying out an approved change, which need not hold up the other items.
     bool hasFailedAtItem() const { return m_hasFailedAtItem; }
+
+    /// Whether its plan relies on a role that the plan of the account has yet to create.
+    bool needsPromisedRole() const { return m_needsPromisedRole; }
 
     /// Leaves items out of the run. Call it before the plan.
     void leaveOut(const QStringList &names) { m_pass.postponed = names; }
@@ -54,18 +61,22 @@ private:
     void dropReceipts() const;
     Result<void> checkEphemerals() const;
 
-    RunContext &m_context;
+    const Decided &m_decided;
+    Applied &m_applied; ///< each step that changes something adds to it
+    Approvals &m_approvals;
+    TestedProvider &m_provider;
     const lifecycle::Root &m_root;
     QString m_sibling;
-    RootPass m_pass{m_context, m_root};
+    RootPass m_pass{m_checkout, m_root};
     ApplyRecorder m_recorder;
-    ApplyAudit m_audit{m_context, m_root.name};
+    ApplyAudit m_audit{m_checkout, m_decided, m_root.name};
     gate::DetailedPlan m_appliedPlan;
     QString m_applyStep;
     std::optional<ApplyRecorder::Outcome> m_outcome;
     TerminationProtection m_termination;
     OktaRegistrations m_registrations;
     bool m_hasFailedAtItem = false;
+    bool m_needsPromisedRole = false;
     bool m_hasGranted = false;
     bool m_hasSentUpdates = false;
     bool m_isChecked = false;     ///< the current plan, under the lease

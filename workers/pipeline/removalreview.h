@@ -2,33 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
-#include "workers/team/checkoutevidence.h"
+#include "workers/pipeline/observation.h"
 
 namespace csis::runs {
 
-/// Collects what lifecycle::decideRemoval() needs in a run: proofs from the checkout, and requests from the
-/// user.
-class RemovalReview
-{
-public:
-    explicit RemovalReview(RunContext &run);
+// What lifecycle::decideRemoval() needs in a run: proofs from the checkout, and requests from the user.
 
-    void findProofs();
-    /// Lets the user confirm each deletion and each restored access without evidence by its name, if nothing
-    /// else blocks the run.
-    void askForNames();
-    /// For `destroy`: requests the removal of everything.
-    StageResult requestAll();
-    void saveSightings() const;
-    void saveRevocations() const;
+void findProofs(Checkout &checkout, const Observation &seen, lifecycle::RunOptions &options);
+/// Lets the user confirm each deletion and each restored access without evidence by its name, if nothing
+/// else blocks the run.
+void askForNames(Checkout &checkout, lifecycle::RunOptions &options);
 
-private:
-    Result<QList<model::RemovalRequest>> requestsForAll() const;
-    StageResult confirmShutdown();
-
-    RunContext &m_run;
-    CheckoutEvidence m_evidence;
-};
+// These leave the evidence for later runs.
+void saveSightings(Checkout &checkout);
+void saveRevocations(Checkout &checkout);
 
 } // namespace csis::runs

@@ -12,13 +12,6 @@ namespace csis::runs {
 /// Whether an entry that replaced another is a rename.
 enum class Renames { Undecided, Confirmed, Denied };
 
-/// The options of `bootstrap`.
-struct BootstrapOptions {
-    bool noEndpoints = false;
-    bool removes = false;    ///< it destroys what earlier runs created
-    bool isShutdown = false; ///< the removal of `destroy`, which edits no file and keeps what is in use
-};
-
 /// What a run was asked to do.
 struct RunRequest : events::RunSettings {
     QString root; ///< the tree, absolute
@@ -54,13 +47,17 @@ struct RunRequest : events::RunSettings {
     bool sync = false; ///< update meta-state from the backends even if the checkout has not seen their changes
     QString reviewFile; ///< receives the plans of a run that stops after the gate
     std::optional<gate::ReviewedPlans> approved; ///< any other plan is blocked
-    std::optional<BootstrapOptions> bootstrap; ///< the run has only the account of `onlyRuntime`
     QString original; ///< set for a speculative plan: the project of which `root` is a temporary copy
 
     /// The runtime that the run is limited to, if any.
     QString runtimeScope() const { return onlyRuntime.isEmpty() ? applyRuntime : onlyRuntime; }
     /// The user's project directory.
     QString project() const { return isSpeculative() ? original : root; }
+    /// Whether the run includes the lifecycle of a storage or an instance. Every run includes the account.
+    bool covers(const model::ItemRef &item) const;
+    /// Whether it may launch instances or change them.
+    bool launches() const { return !isShutdown && lifecycles.contains(lifecycle::Lifecycle::InstanceImage); }
+    QStringList lifecycleNames() const;
 };
 
 } // namespace csis::runs

@@ -15,11 +15,11 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-Result<void> recordFinalSnapshot(RunContext &run, const QString &storage,
+Result<void> recordFinalSnapshot(Checkout &checkout, const QString &storage,
                                  const meta::SnapshotRecord &snapshot)
 {
-    return run.changeRecord(meta::file::resources, [&] {
-        meta::Resources resources(run.tree.meta);
+    return checkout.changeRecord(meta::file::resources, [&] {
+        meta::Resources resources(checkout.meta());
         meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
         record.snapshot = snapshot;
         resources.set(aws::storagesKind, storage, record);
@@ -29,30 +29,30 @@ Result<void> recordFinalSnapshot(RunContext &run, const QString &storage,
 
 } // namespace
 
-StageResult prepareRestores(RunContext &run)
+StageResult prepareRestores(Checkout &checkout, QList<gate::GuardSanction> &allowed)
 {
-    for (const model::Storage &storage : run.emitted->storages) {
-        const meta::ResourceRecord record = meta::Resources(run.tree.meta).find(storage.kind, storage.name);
+    for (const model::Storage &storage : checkout.emitted().storages) {
+        const meta::ResourceRecord record = meta::Resources(checkout.meta()).find(storage.kind, storage.name);
         const QString module = aws::moduleAddress(storage.ref());
-        if (storage.state != "active"_L1 || !record.id.startsWith("vol-"_L1) || !run.covers(storage.ref()))
+        if (storage.state != "active"_L1 || !record.id.startsWith("vol-"_L1) ||
+            !checkout.request.covers(storage.ref()))
             continue;
         if (record.lost == record.id && !storage.snapshotId.isEmpty())
-            run.request.allowedChanges.append(
-                {module, u"recreate"_s, u"undelete restores it from a snapshot"_s});
+            allowed.append({module, u"recreate"_s, u"undelete restores it from a snapshot"_s});
         else if (aws::isRestoredInPlace(storage,
-                                        run.tree.meta)) // a failed attempt may have deleted the volume
-            run.request.allowedChanges.append({module, u"recreate"_s, u"it is restored from a snapshot"_s});
-        if (run.tree.meta.storageState.value(storage.name).state != "destroyed"_L1 || record.retained ||
-            gate::isAllowed(run.request.allowedChanges, module, u"recreate"_s))
+                                        checkout.meta())) // a failed attempt may have deleted the volume
+            allowed.append({module, u"recreate"_s, u"it is restored from a snapshot"_s});
+        if (checkout.meta().storageState.value(storage.name).state != "destroyed"_L1 || record.retained ||
+            gate::isAllowed(allowed, module, u"recreate"_s))
             continue;
-        const auto snapshots = process::aside([&] { return listSnapshots(run.tree, storage.name); });
+        const auto snapshots = process::aside([&] { return listSnapshots(checkout.tree(), storage.name); });
         if (!snapshots && record.snapshot.complete)
             continue;
         const Result<void> recorded = snapshots.and_then([&](const QList<StorageSnapshot> &all) {
-            return recordFinalSnapshot(run, storage.name, finalSnapshotAmong(all, record));
+            return recordFinalSnapshot(checkout, storage.name, finalSnapshotAmong(all, record));
         });
         if (!recorded)
-            return run.report(
+            return checkout.session.report(
                 failureWith({}, {tr("The final snapshot of %1 could not be looked up: %2")
                                      .arg(storage.name, recorded.error().message),
                                  {Remedy::runAgain(tr("Create it without the data"),
@@ -62,28 +62,29 @@ StageResult prepareRestores(RunContext &run)
     return StageResult::Done;
 }
 
-StageResult restoreAllVolumes(RunContext &run)
+StageResult restoreAllVolumes(Checkout &checkout, const lifecycle::RunOptions &options)
 {
     QStringList names;
     for (const lifecycle::Block &block :
-         lifecycle::reviewIntent(*run.emitted, run.tree.meta, run.options()).blocks) {
-        if (block.id == "snapshot"_L1 && run.covers(block.items.first()))
+         lifecycle::reviewIntent(checkout.emitted(), checkout.meta(), options).blocks) {
+        if (block.id == "snapshot"_L1 && checkout.request.covers(block.items.first()))
             names.append(block.items.first().name);
     }
     const QString prompt = tr("These volumes have a final snapshot: %1.\nType yes to restore them all, or "
                               "press Enter for other choices:")
                                .arg(names.join(u", "_s));
-    if (names.isEmpty() ||
-        !(run.request.restoresVolumes ||
-          (run.request.asksForNames && run.askForName(u"restore-volumes"_s, prompt, u"yes"_s))))
+    if (names.isEmpty() || !(checkout.request.restoresVolumes ||
+                             (checkout.request.asksForNames &&
+                              checkout.session.askForName(u"restore-volumes"_s, prompt, u"yes"_s))))
         return StageResult::Done;
     for (const QString &name : std::as_const(names))
-        run.note(Notice::RestoredFromSnapshot,
-                 tr("Storage '%1' is restored from snapshot %2, which is kept.")
-                     .arg(name, meta::Resources(run.tree.meta).find(aws::storagesKind, name).snapshot.id),
-                 {.item = {aws::storagesKind, name}});
-    return run.require(run.changeRecord(meta::file::storageState,
-                                        [&] { return withArchives(run.tree.meta, names, run.id); }));
+        checkout.session.note(
+            Notice::RestoredFromSnapshot,
+            tr("Storage '%1' is restored from snapshot %2, which is kept.")
+                .arg(name, meta::Resources(checkout.meta()).find(aws::storagesKind, name).snapshot.id),
+            {.item = {aws::storagesKind, name}});
+    return checkout.session.require(checkout.changeRecord(
+        meta::file::storageState, [&] { return withArchives(checkout.meta(), names, checkout.session.id); }));
 }
 
 } // namespace csis::runs

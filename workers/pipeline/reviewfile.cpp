@@ -13,20 +13,19 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-QString reviewKey(const RunContext &context, const QString &step)
+QString reviewKey(const RunRequest &request, const QString &step)
 {
-    return targetName(context.request.target) + u'.' + step;
+    return targetName(request.target) + u'.' + step;
 }
 
 // Prices and power states change by themselves, and sentences depend on the language.
-QString forecastDigest(const RunContext &context, const QString &root)
+QString forecastDigest(const LoadedTree &tree, const events::Forecast &forecast, const QString &root)
 {
-    QStringList words{context.tree.configuration->digest};
-    for (const events::PendingItem &item : context.forecast.items) {
+    QStringList words{tree.configuration->digest};
+    for (const events::PendingItem &item : forecast.items) {
         if (item.root != root)
             continue;
-        words << item.name << events::reportedName(item.action)
-              << aws::resourceId(context.tree.meta, item.ref());
+        words << item.name << events::reportedName(item.action) << aws::resourceId(tree.meta, item.ref());
         for (const SettingChange &change : item.settings) {
             // Approvals of earlier versions lack these, and the configuration's digest covers them.
             const bool isOnlyShown = item.action == events::PendingItem::Action::Create &&
@@ -38,28 +37,34 @@ QString forecastDigest(const RunContext &context, const QString &root)
     return sha256Hex(words.join(u'\n').toUtf8());
 }
 
-QList<gate::Block> unreviewedBlocks(const RunContext &context, const events::Step &root,
-                                    const gate::PlanTerms &terms, const events::Gate &gate,
-                                    const QString &planJson)
+gate::Leeway leewayAfter(const Applied &soFar, bool hasDeviated)
 {
     using enum gate::Leeway;
-    const std::optional<gate::ReviewedPlans> &file = context.request.approved;
+    // The run has done some of the reviewed work already, or has had to leave some out.
+    if (hasDeviated || !soFar.changedOutsidePlans.isEmpty())
+        return Less;
+    // An instance lists the size and the tags of its volumes, which another root module has just changed.
+    return soFar.hasApplied ? LessFromSameValues : None;
+}
+
+QList<gate::Block> blocksOfReviewFile(const RunRequest &request, const RunForecast &forecast,
+                                      gate::Leeway leeway, const events::Step &root,
+                                      const gate::PlanTerms &terms, const events::Gate &gate,
+                                      const QString &planJson)
+{
+    const std::optional<gate::ReviewedPlans> &file = request.approved;
     if (!file)
         return {};
-    const QString key = reviewKey(context, root.id);
-    // The run has done some of the reviewed work already, or has had to leave some out.
-    const bool isRest = context.hasRevoked || !context.changedOutsidePlans.isEmpty() || context.stepFailed;
-    // An instance lists the size and the tags of its volumes, which another root module has just changed.
-    const gate::Leeway otherwise = context.hasApplied ? LessFromSameValues : None;
-    runreview::ApprovedChanges approved{file->planOf(key), isRest ? Less : otherwise};
+    const QString key = reviewKey(request, root.id);
+    runreview::ApprovedChanges approved{file->planOf(key), leeway};
     runreview::PlannedChanges plan{terms};
     if (file->forecasts.contains(key)) {
         // The file has only a digest, so the current forecast stands for the reviewed one.
-        approved.forecast = context.forecast.items;
+        approved.forecast = forecast.changes.items;
         approved.forecastDigest = file->forecasts[key];
-        plan.forecastDigest = context.forecastDigests.value(root.root);
+        plan.forecastDigest = forecast.digests.value(root.root);
         runreview::GateReview review;
-        for (const events::PendingItem &item : context.forecast.items)
+        for (const events::PendingItem &item : forecast.changes.items)
             review.addName(item.kind, item.name);
         plan.items = review.itemsOf(runreview::RootReport{
             .gate = gate, .details = runreview::parsePlanDetails(contentsOf(planJson))});

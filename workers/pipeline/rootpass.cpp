@@ -57,9 +57,9 @@ QString RootPass::reasonToSkip(const PlannedStep &step) const
 // OpenTofu ignores the addresses of other root modules.
 QStringList RootPass::targets() const
 {
-    const meta::MetaState &meta = m_context.tree.meta;
+    const meta::MetaState &meta = m_checkout.meta();
     const QString kind = lifecycle::itemKindOf(m_root);
-    QStringList names = m_context.emitted->names(kind) +
+    QStringList names = m_checkout.emitted().names(kind) +
                         (kind == aws::storagesKind ? meta.storageState.keys() : meta.launchParams.keys());
     names.removeDuplicates();
     // Without any target, the plan would have everything.
@@ -125,7 +125,7 @@ QSet<model::ItemRef> RootPass::finishedItems(const gate::DetailedPlan &plan,
     changed -= unfinished;
     QSet<model::ItemRef> items;
     const QString kind = lifecycle::itemKindOf(m_root);
-    for (const QString &name : m_context.emitted->names(kind)) {
+    for (const QString &name : m_checkout.emitted().names(kind)) {
         if (!postponed.contains(name) && (!log || changed.contains(aws::moduleAddress({kind, name}))))
             items.insert({kind, name});
     }

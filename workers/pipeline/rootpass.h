@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "workers/pipeline/runcontext.h"
+#include "workers/pipeline/checkout.h"
 
 namespace csis::runs {
 
@@ -10,7 +10,7 @@ namespace csis::runs {
 class RootPass
 {
 public:
-    RootPass(const RunContext &context, const lifecycle::Root &root) : m_context(context), m_root(root) {}
+    RootPass(const Checkout &checkout, const lifecycle::Root &root) : m_checkout(checkout), m_root(root) {}
 
     QStringList postponed; ///< the names of the items that it leaves out
 
@@ -35,7 +35,7 @@ public:
 private:
     QStringList targets() const;
 
-    const RunContext &m_context;
+    const Checkout &m_checkout;
     const lifecycle::Root &m_root;
     QList<PlannedStep> m_done; ///< in any pass
 };

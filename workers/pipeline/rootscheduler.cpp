@@ -15,8 +15,9 @@ using namespace Qt::StringLiterals;
 
 namespace csis::runs {
 
-RootScheduler::RootScheduler(RunContext &context, AccountReview &accounts, const QList<PlannedRoot> &roots)
-    : m_context(context), m_accounts(accounts), m_roots(roots)
+RootScheduler::RootScheduler(Checkout &checkout, const Decided &decided, Applied &applied,
+                             Approvals &approvals)
+    : m_checkout(checkout), m_decided(decided), m_applied(applied), m_approvals(approvals)
 {
 }
 
@@ -36,7 +37,7 @@ bool RootScheduler::reached(const QString &lifecycle) const
 
 bool RootScheduler::mustStop() const
 {
-    return m_context.stopped() || m_accounts.holdsUpRun() || has(RootRun::Status::Refused) ||
+    return m_session.stopped() || m_accounts.holdsUpRun() || has(RootRun::Status::Refused) ||
            has(RootRun::Status::Failed, u"identity"_s) ||
            std::ranges::any_of(m_runs, [](const ProjectRoot &run) {
                return run.status() == RootRun::Status::Failed && !run.hasFailedAtItem();
@@ -55,14 +56,12 @@ RootScheduler::Batch RootScheduler::rootsOf(QLatin1StringView lifecycle) const
 
 void RootScheduler::run()
 {
-    m_accounts.plan();
-    if (m_context.lacksStateBucket) // nothing else can be planned without it
-        m_accounts.apply();
-    finish(plan(rootsOf("identity"_L1)), true);
-    m_context.request.applies() ? applyAll() : planAll();
-    if (m_context.request.applies() && !mustStop())
-        noteHeldBack(m_context, heldBack());
-    m_accounts.close(!mustStop() && !m_context.stepFailed && !m_context.declined);
+    Planned left{.waiting = rootsOf("instance-image"_L1)};
+    for (const Round round : {Round::Accounts, Round::Identities, Round::Storages, Round::Instances})
+        left = apply(round, plan(round, left));
+    if (m_checkout.request.applies() && !mustStop())
+        noteHeldBack(m_session, heldBack());
+    m_accounts.close(!mustStop() && !m_session.stepFailed && !m_session.declined);
 }
 
 QList<lifecycle::Root> RootScheduler::heldBack() const
@@ -72,40 +71,76 @@ QList<lifecycle::Root> RootScheduler::heldBack() const
         const auto hasChanges = [&](const ProjectRoot &run) {
             return &run.root() == planned.root && run.hasChanges();
         };
-        if (!planned.root->mayApply && (m_context.summary.waiting.contains(planned.root->name) ||
-                                        std::ranges::any_of(m_runs, hasChanges)))
+        if (!planned.root->mayApply &&
+            (m_applied.waiting.contains(planned.root->name) || std::ranges::any_of(m_runs, hasChanges)))
             roots.append(*planned.root);
     }
     return roots;
 }
 
-void RootScheduler::planAll()
+RootScheduler::Planned RootScheduler::plan(Round round, Planned planned)
 {
-    // Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
-    Batch first = rootsOf("storage"_L1);
-    Batch second;
-    for (const PlannedRoot *planned : rootsOf("instance-image"_L1)) {
+    switch (round) {
+    case Round::Accounts:
+        m_accounts.plan();
+        break;
+    case Round::Identities:
+        planned.identities = planBatch(rootsOf("identity"_L1));
+        break;
+    case Round::Storages:
+        if (!m_checkout.request.applies()) {
+            planned.storages = planBatch(rootsOf("storage"_L1) + takeIndependentOfStateless(planned.waiting));
+            break;
+        }
+        planned.storages = prepare(rootsOf("storage"_L1));
+        planned.instances = planBeside(planned.storages, planned.waiting);
+        planned.instances += planBatch(takeIndependent(planned.waiting, planned.storages));
+        break;
+    case Round::Instances:
+        planned.instances += planBatch(std::exchange(planned.waiting, {}));
+    }
+    return planned;
+}
+
+RootScheduler::Planned RootScheduler::apply(Round round, const Planned &planned)
+{
+    Planned left{.instances = planned.instances, .waiting = planned.waiting};
+    if (!m_checkout.request.applies()) {
+        finish(planned.identities + planned.storages + std::exchange(left.instances, {}), false);
+        return left;
+    }
+    switch (round) {
+    case Round::Accounts:
+        if (m_applied.lacksStateBucket) // nothing else can be planned without it
+            m_accounts.apply(false);
+        break;
+    case Round::Identities:
+        finish(planned.identities, true);
+        break;
+    case Round::Storages:
+        if (!mustStop())
+            m_accounts.apply(std::ranges::any_of(m_runs, &ProjectRoot::needsPromisedRole));
+        left.storages = applyStorages(planned.storages);
+        break;
+    case Round::Instances:
+        applyInstances(std::exchange(left.instances, {}));
+        finish(planned.storages, !m_session.stepFailed && !m_session.declined);
+    }
+    return left;
+}
+
+// Planning a stateless root module also finds its outputs, which would otherwise be discovered twice.
+RootScheduler::Batch RootScheduler::takeIndependentOfStateless(Batch &waiting) const
+{
+    Batch ready;
+    for (const PlannedRoot *planned : std::exchange(waiting, {})) {
         const bool readsStateless = std::ranges::any_of(m_roots, [planned](const PlannedRoot &other) {
             return planned->root->dependsOn.contains(other.root->name) &&
                    !terraform::estateAt(other.root->location).isEmpty();
         });
-        (readsStateless ? second : first).append(planned);
+        (readsStateless ? waiting : ready).append(planned);
     }
-    finish(plan(first), false);
-    finish(plan(second), false);
-}
-
-void RootScheduler::applyAll()
-{
-    const Runs storages = prepare(rootsOf("storage"_L1));
-    Batch waiting = rootsOf("instance-image"_L1);
-    Runs instances = planBeside(storages, waiting);
-    instances += plan(takeIndependent(waiting, storages));
-    if (!mustStop())
-        m_accounts.apply();
-    const Runs deletions = applyStorages(storages);
-    applyInstances(instances + plan(waiting));
-    finish(deletions, !m_context.stepFailed && !m_context.declined);
+    return ready;
 }
 
 RootScheduler::Batch RootScheduler::takeIndependent(Batch &waiting, const Runs &storages) const
@@ -120,8 +155,8 @@ RootScheduler::Batch RootScheduler::takeIndependent(Batch &waiting, const Runs &
 // plan is discarded unseen if the storages prove that wrong, and its root module goes on waiting.
 RootScheduler::Runs RootScheduler::planBeside(const Runs &storages, Batch &waiting)
 {
-    const bool expectsChange =
-        std::ranges::contains(m_context.forecast.items, aws::storagesKind, &events::PendingItem::kind);
+    const bool expectsChange = std::ranges::contains(m_decided.forecast.changes.items, aws::storagesKind,
+                                                     &events::PendingItem::kind);
     Runs early = prepare(expectsChange ? Batch() : takeIndependent(waiting, storages));
     const Outcomes plans = runTogether(storages + early, lifecycle::StepKind::Plan);
     review(storages, plans);
@@ -131,7 +166,7 @@ RootScheduler::Runs RootScheduler::planBeside(const Runs &storages, Batch &waiti
             continue;
         }
         waiting.append(&*std::ranges::find(m_roots, &run->root(), &PlannedRoot::root));
-        m_context.runner->skip(waiting.last()->deferred.parent, tr("waits for the storages"));
+        m_session.runner->skip(waiting.last()->deferred.parent, tr("waits for the storages"));
         m_runs.remove_if([run](const ProjectRoot &one) { return &one == run; });
     }
     review(early, plans);
@@ -144,8 +179,8 @@ bool RootScheduler::needsStorages(const lifecycle::Root &root, const Runs &stora
         return std::ranges::any_of(
             storages, [&](const ProjectRoot *run) { return run->changesOutputOf(mount.storage); });
     };
-    return !lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root).isEmpty() ||
-           std::ranges::any_of(m_context.emitted->instances, [&](const model::Instance &instance) {
+    return !lifecycle::unappliedProducers(m_checkout.emitted(), m_checkout.meta(), root).isEmpty() ||
+           std::ranges::any_of(m_checkout.emitted().instances, [&](const model::Instance &instance) {
                return instance.type == root.name && std::ranges::any_of(instance.storages, changes);
            });
 }
@@ -155,7 +190,7 @@ RootScheduler::Runs RootScheduler::applyStorages(const Runs &storages)
 {
     Runs deletions;
     for (ProjectRoot *run : storages) {
-        const QStringList mounted = operations::mountedStoragesToDestroy(run->root(), m_context.tree.meta);
+        const QStringList mounted = operations::mountedStoragesToDestroy(run->root(), m_checkout.meta());
         if (!mounted.isEmpty() && !mustStop())
             run->applyAllBut(mounted);
         if (mounted.isEmpty() || run->hasFailedAtItem())
@@ -169,7 +204,7 @@ RootScheduler::Runs RootScheduler::applyStorages(const Runs &storages)
 // A volume can move to another root module, so all are detached before any is attached.
 void RootScheduler::applyInstances(const Runs &instances)
 {
-    bool mayApply = !m_context.declined;
+    bool mayApply = !m_session.declined;
     for (ProjectRoot *run : instances) {
         if (!mayApply || mustStop() || !run->hasEffect(events::EffectKind::Detach))
             continue;
@@ -186,61 +221,61 @@ QStringList RootScheduler::lackingStorages(const lifecycle::Root &root) const
     for (const ProjectRoot &run : m_runs) {
         if (run.hasFailedAtItem())
             missing +=
-                lifecycle::unappliedMounts(*m_context.emitted, m_context.tree.meta, run.name(), root.name);
+                lifecycle::unappliedMounts(m_checkout.emitted(), m_checkout.meta(), run.name(), root.name);
     }
     QStringList names;
-    for (const model::Instance &instance : m_context.emitted->instances) {
+    for (const model::Instance &instance : m_checkout.emitted().instances) {
         if (std::ranges::any_of(instance.storages, [&](const model::StorageMapping &one) {
                 return missing.contains(one.storage);
             }))
             names.append(instance.name);
     }
-    return operations::withReceivers(root, *m_context.emitted, m_context.tree.meta, names);
+    return operations::withReceivers(root, m_checkout.emitted(), m_checkout.meta(), names);
 }
 
 bool RootScheduler::mustWait(const PlannedRoot &planned)
 {
     const lifecycle::Root &root = *planned.root;
     const QStringList unapplied =
-        lifecycle::unappliedProducers(*m_context.emitted, m_context.tree.meta, root);
+        lifecycle::unappliedProducers(m_checkout.emitted(), m_checkout.meta(), root);
     QStringList producers;
     const QStringList lacking = lackingStorages(root);
     const bool hasOthers =
-        std::ranges::any_of(m_context.forecast.items, [&](const events::PendingItem &item) {
+        std::ranges::any_of(m_decided.forecast.changes.items, [&](const events::PendingItem &item) {
             return item.root == root.name && !item.isDeleted() && !lacking.contains(item.name);
         });
-    if (m_context.request.stopsAtGate() ||
-        (!lacking.isEmpty() && !(hasOthers && operations::canPostpone(root, m_context.tree.meta, lacking))))
+    if (m_checkout.request.stopsAtGate() ||
+        (!lacking.isEmpty() && !(hasOthers && operations::canPostpone(root, m_checkout.meta(), lacking))))
         producers = unapplied;
     for (const ProjectRoot &run : m_runs) {
         // Its state has other GIDs than Okta until it is applied.
         const bool hasNewGids = run.root().lifecycle == "identity"_L1 &&
                                 root.dependsOn.contains(run.root().name) && run.hasChanges() &&
-                                (m_context.request.stopsAtGate() || !run.root().mayApply);
+                                (m_checkout.request.stopsAtGate() || !run.root().mayApply);
         const bool isHeldBack = !run.root().mayApply && unapplied.contains(run.root().name);
         if (run.status() == RootRun::Status::Declined || hasNewGids || isHeldBack)
             producers.append(run.root().name);
     }
-    if (m_context.lacksStateBucket)
+    if (m_applied.lacksStateBucket)
         producers += m_accounts.stateProviders();
     producers.removeDuplicates();
     if (producers.isEmpty())
         return false;
-    m_context.summary.waiting.append(root.name);
-    m_context.plannedTerms.forecasts.insert(reviewKey(m_context, planned.deferred.parent.id),
-                                            m_context.forecastDigests.value(root.name));
+    m_applied.waiting.append(root.name);
+    m_applied.plans.forecasts.insert(reviewKey(m_checkout.request, planned.deferred.parent.id),
+                                     m_decided.forecast.digests.value(root.name));
     events::Waiting waiting{root.name, producers};
     for (const auto &[address, reason] : root.sanctions.asKeyValueRange())
-        waiting.destroys.append({address, m_context.conceal(reason)});
-    m_context.events.send(waiting);
-    m_context.console.detail(
+        waiting.destroys.append({address, m_session.conceal(reason)});
+    m_session.events.send(waiting);
+    m_session.console.detail(
         tr("%1 can be planned only after applying %2").arg(root.name, producers.join(u", "_s)));
     QStringList reasons = root.sanctions.values();
     reasons.removeDuplicates();
     for (const QString &reason : std::as_const(reasons))
-        m_context.console.say(
-            tr("%1 will then destroy resources: %2").arg(root.name, m_context.conceal(reason)));
-    m_context.runner->skip(planned.deferred.parent, tr("waits for %1").arg(producers.join(u", "_s)));
+        m_session.console.say(
+            tr("%1 will then destroy resources: %2").arg(root.name, m_session.conceal(reason)));
+    m_session.runner->skip(planned.deferred.parent, tr("waits for %1").arg(producers.join(u", "_s)));
     return true;
 }
 
@@ -249,19 +284,20 @@ RootScheduler::Runs RootScheduler::prepare(const Batch &batch)
     Runs runs;
     // One init at a time: they share the provider cache.
     for (const PlannedRoot *planned : batch) {
-        if ((m_context.request.applies() ? mustStop() : m_context.stopped()) || mustWait(*planned))
+        if ((m_checkout.request.applies() ? mustStop() : m_session.stopped()) || mustWait(*planned))
             continue;
         const QString sibling = !m_runs.empty() && m_runs.back().root().tool == planned->root->tool
                                     ? m_runs.back().folder()
                                     : QString();
-        runs.append(&m_runs.emplace_back(m_context, *planned, sibling));
+        runs.append(&m_runs.emplace_back(m_checkout, m_decided, *planned, m_applied, m_approvals, m_provider,
+                                         sibling));
         runs.last()->leaveOut(lackingStorages(*planned->root));
         runs.last()->prepare();
     }
     return runs;
 }
 
-RootScheduler::Runs RootScheduler::plan(const Batch &batch)
+RootScheduler::Runs RootScheduler::planBatch(const Batch &batch)
 {
     const Runs runs = prepare(batch);
     review(runs, runTogether(runs, lifecycle::StepKind::Plan));
@@ -283,13 +319,14 @@ void RootScheduler::review(const Runs &runs, const Outcomes &plans)
 
 void RootScheduler::finish(const Runs &runs, bool mayApply)
 {
-    const bool applies = m_context.request.applies();
-    for (RootRun *run : runs) {
+    const bool applies = m_checkout.request.applies();
+    for (ProjectRoot *run : runs) {
         if (applies && (!mayApply || mustStop()))
             run->skipApply();
         else if (applies)
             run->runRest();
         run->close();
+        run->addReviewedPlan(m_applied.plans);
     }
 }
 
@@ -304,7 +341,7 @@ RootScheduler::Outcomes RootScheduler::runTogether(const Runs &runs, lifecycle::
         }
     }
     Outcomes outcomes;
-    for (const process::Outcome &outcome : m_context.runner->runAll(steps))
+    for (const process::Outcome &outcome : m_session.runner->runAll(steps))
         outcomes.insert(active.takeFirst(), outcome);
     return outcomes;
 }

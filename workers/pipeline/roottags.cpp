@@ -27,11 +27,11 @@ bool staysUntagged(const cloud::AwsClient &client, const QString &volume)
 
 } // namespace
 
-Result<void> requireRootTags(const RunContext &context, const lifecycle::Root &root,
+Result<void> requireRootTags(const Checkout &checkout, const lifecycle::Root &root,
                              const gate::DetailedPlan &plan, const lifecycle::RootState &state)
 {
     const auto *runtime =
-        context.emitted->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
+        checkout.emitted().builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, root.runtime);
     QStringList volumes;
     for (const gate::ResourceChange &change : plan.resources) {
         if (!runtime || change.type != "aws_instance"_L1 || !change.creates() ||
@@ -43,7 +43,7 @@ Result<void> requireRootTags(const RunContext &context, const lifecycle::Root &r
         if (volume.isEmpty() || device["tags"_L1][aws::projectTag].isString())
             continue;
         if (process::aside([&] {
-                const Result<cloud::AwsClient> client = context.clientOf(*runtime);
+                const Result<cloud::AwsClient> client = checkout.clientOf(*runtime);
                 return client && staysUntagged(*client, volume);
             }))
             volumes.append(volume);

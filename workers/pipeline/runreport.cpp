@@ -16,92 +16,138 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-QString summaryError(const RunContext &run)
+QString summaryError(const RunSession &session)
 {
-    return run.error.isEmpty() ? QString() : process::hints().portable().fill(runErrorPrefix + run.error);
+    return session.error.isEmpty() ? QString()
+                                   : process::hints().portable().fill(runErrorPrefix + session.error);
 }
 
-pending::RunResult resultOfRun(const RunContext &run, bool ok)
+pending::RunResult resultOfRun(const Checkout &checkout, const RunRecord &record, bool ok)
 {
     using enum pending::RunResult;
-    if (!ok && run.stopped())
+    if (!ok && checkout.session.stopped())
         return Stopped;
     if (!ok)
-        return run.blocked ? Blocked : run.declined && !run.stepFailed ? Declined : Failed;
-    if (!run.request.plans())
+        return checkout.session.blocked                                    ? Blocked
+               : checkout.session.declined && !checkout.session.stepFailed ? Declined
+                                                                           : Failed;
+    if (!checkout.request.plans())
         return Generated;
     // Without an apply key, a root module is only planned.
-    const auto isDone = [&](const QString &root) { return run.progress.roots.contains(root); };
-    return run.request.applies() && (!run.applies.isEmpty() || std::ranges::all_of(run.plannedRoots, isDone))
+    const auto isDone = [&](const QString &root) { return record.applied.progress.roots.contains(root); };
+    return checkout.request.applies() && (!record.applied.history.isEmpty() ||
+                                          std::ranges::all_of(record.decisions.forecast.roots, isDone))
                ? Applied
                : Planned;
 }
 
 } // namespace
 
-StageResult writeJournal(RunContext &run, bool ok)
+lifecycle::Summary requestedSummary(const Checkout &checkout)
 {
+    const RunRequest &request = checkout.request;
+    lifecycle::Summary summary{.runId = checkout.session.id,
+                               .requested = request.lifecycleNames(),
+                               .dryRun = request.isDryRun(),
+                               .overlays = request.overlays,
+                               .undeclared = request.undeclare};
+    for (const QString &name : std::as_const(summary.requested))
+        summary.lifecycles.emplaceBack(name, u"not-run"_s);
+    return summary;
+}
+
+lifecycle::Summary summaryOf(const Checkout &checkout, const RunRecord &record)
+{
+    lifecycle::Summary summary = requestedSummary(checkout);
+    for (const lifecycle::Summary::Part &part : record.decisions.parts) {
+        const qsizetype index = summary.requested.indexOf(part.lifecycle);
+        (index < 0 ? summary.lifecycles.emplaceBack() : summary.lifecycles[index]) = part;
+    }
+    for (const QString &message : record.decisions.validationErrors)
+        summary.validationErrors.append(process::hints().portable().fill(message));
+    const QJsonObject counts = record.decisions.drift ? record.decisions.drift->counts() : QJsonObject();
+    for (auto one = counts.begin(); one != counts.end(); ++one)
+        summary.state.insert(one.key(), one->toInt());
+    summary.bakePlan = record.decisions.bakePlan;
+    summary.apply = record.applied.outcomes;
+    summary.waiting = record.applied.waiting;
+    return summary;
+}
+
+StageResult writeJournal(const Checkout &checkout, const RunRecord &record, bool ok)
+{
+    const QStringList requested = checkout.request.lifecycleNames();
     yaml::Record apply{yaml::Record::Map{}};
-    for (const auto &[name, outcome] : run.summary.apply.asKeyValueRange())
+    for (const auto &[name, outcome] : record.applied.outcomes.asKeyValueRange())
         apply.set(name, lifecycle::outcomeName(outcome));
     yaml::Record entry{yaml::Record::Map{}};
-    entry.set(u"run"_s, run.id);
-    entry.set(u"requested"_s, yaml::Record::List(run.summary.requested.begin(), run.summary.requested.end()));
-    entry.set(u"dry_run"_s, run.summary.dryRun);
+    entry.set(u"run"_s, checkout.session.id);
+    entry.set(u"requested"_s, yaml::Record::List(requested.begin(), requested.end()));
+    entry.set(u"dry_run"_s, checkout.request.isDryRun());
     entry.set(u"ok"_s, ok);
     entry.set(u"apply"_s, apply);
-    if (run.request.applies())
-        pending::describeRun(entry, resultOfRun(run, ok), originOf(run), accountApplies(run) + run.applies);
+    if (checkout.request.applies())
+        pending::describeRun(
+            entry, resultOfRun(checkout, record, ok),
+            originOf(checkout, record.seen, record.decisions.options),
+            accountApplies(checkout.session, record.decisions.forecast, record.applied.progress) +
+                record.applied.history);
     else
-        pending::describeRun(entry, resultOfRun(run, ok), std::nullopt, {});
-    entry.set(u"error"_s, run.error.isEmpty() ? yaml::Record() : yaml::Record(summaryError(run)));
-    const Result<void> added = run.takeRecords().and_then([&](const RecordStore &store) {
+        pending::describeRun(entry, resultOfRun(checkout, record, ok), std::nullopt, {});
+    entry.set(u"error"_s, checkout.session.error.isEmpty() ? yaml::Record()
+                                                           : yaml::Record(summaryError(checkout.session)));
+    const Result<void> added = checkout.takeRecords().and_then([&](const RecordStore &store) {
         const QByteArray journal = yaml::writeRecord(meta::withRun(store.read().state.runs, entry));
-        return run.writeRecords(store, {{u"runs.yaml"_s, journal}});
+        return checkout.writeRecords(store, {{u"runs.yaml"_s, journal}});
     });
     if (added)
         return StageResult::Done;
-    run.console.say(added.error().message);
-    return run.fail(tr("the run could not be added to meta-state/runs.yaml: %1").arg(added.error().message));
+    checkout.session.console.say(added.error().message);
+    return checkout.session.fail(
+        tr("the run could not be added to meta-state/runs.yaml: %1").arg(added.error().message));
 }
 
-void writeSummary(RunContext &run, bool ok)
+void writeSummary(const Checkout &checkout, lifecycle::Summary &summary, bool ok)
 {
-    run.summary.error = summaryError(run);
-    run.summary.ok = ok;
-    for (QString &message : run.summary.validationErrors)
-        message = process::hints().portable().fill(message);
-    const QByteArray text = lifecycle::encodeSummary(run.summary);
-    if (const auto written = run.folder->write(u"summary.json"_s, text); !written)
-        run.console.say(written.error().message);
-    if (const QDir generated(run.path(run.emitted->settings.generationDirectory)); generated.exists()) {
+    summary.error = summaryError(checkout.session);
+    summary.ok = ok;
+    const QByteArray text = lifecycle::encodeSummary(summary);
+    if (const auto written = checkout.session.folder->write(u"summary.json"_s, text); !written)
+        checkout.session.console.say(written.error().message);
+    if (const QDir generated(checkout.path(checkout.emitted().settings.generationDirectory));
+        generated.exists()) {
         if (const auto written = files::replaceFile(generated.filePath(u"run-summary.json"_s), text);
             !written)
-            run.console.say(written.error().message);
+            checkout.session.console.say(written.error().message);
     }
 }
 
-StageResult commitRun(RunContext &run)
+StageResult commitRun(const Checkout &checkout, lifecycle::Summary &summary)
 {
-    const QString &generated = run.emitted->settings.generationDirectory;
-    if (run.opened) {
-        if (const auto clean = files::guardPlaintext(run.request.root, generated, run.opened->hidden); !clean)
-            return run.fail(clean.error());
+    const QString &generated = checkout.emitted().settings.generationDirectory;
+    if (checkout.session.opened) {
+        if (const auto clean =
+                files::guardPlaintext(checkout.request.root, generated, checkout.session.opened->hidden);
+            !clean)
+            return checkout.session.fail(clean.error());
     }
     QStringList body;
-    for (const auto &[name, outcome] : run.summary.apply.asKeyValueRange())
+    for (const auto &[name, outcome] : summary.apply.asKeyValueRange())
         body.append(name + u": "_s + lifecycle::outcomeName(outcome));
-    const QString message = commitMessage(run.id, run.summary.requested, run.request.isDryRun(), body);
+    const QString message =
+        commitMessage(checkout.session.id, summary.requested, checkout.request.isDryRun(), body);
     const QStringList folders{generated, u"meta-state"_s};
-    const Result<CommitAnswer> answer = commitFolders(
-        {run.request.root, folders, run.folder->path(), message, QProcessEnvironment::systemEnvironment()});
+    const Result<CommitAnswer> answer =
+        commitFolders({checkout.request.root, folders, checkout.session.folder->path(), message,
+                       QProcessEnvironment::systemEnvironment()});
     if (!answer)
-        return run.fail(answer.error());
-    std::ranges::for_each(answer->notes, run.console.say);
-    if (!answer->commit.isEmpty() && committedConfiguration(run.tree).isEmpty())
-        run.warn(Notice::Uncommitted, tr("The configuration has uncommitted changes. Commit and share them, "
-                                         "or your colleagues will lack them."));
-    run.summary.metaStateCommit = answer->commit;
+        return checkout.session.fail(answer.error());
+    std::ranges::for_each(answer->notes, checkout.session.console.say);
+    if (!answer->commit.isEmpty() && committedConfiguration(checkout.tree()).isEmpty())
+        checkout.session.warn(Notice::Uncommitted,
+                              tr("The configuration has uncommitted changes. Commit and share them, "
+                                 "or your colleagues will lack them."));
+    summary.metaStateCommit = answer->commit;
     return StageResult::Done;
 }
 

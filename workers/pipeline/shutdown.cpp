@@ -170,9 +170,9 @@ Result<void> Shutdown::removeBootstrap(const model::AwsRuntime &runtime)
     RunRequest request{events::RunSettings::planOrApply(false, false)};
     request.onlyRuntime = runtime.name;
     request.allowedChanges = m_request.allowedChanges;
-    request.bootstrap = {.removes = true, .isShutdown = true};
     m_channels.console.say(tr("Removing what bootstrap created for runtime '%1'…").arg(runtime.name));
-    return take(runBootstrap(m_request.tree, request, {events, m_channels.console}, m_stopStep));
+    return take(runBootstrap(m_request.tree, {.removes = true, .isShutdown = true}, request,
+                             {events, m_channels.console}, m_stopStep));
 }
 
 Result<void> Shutdown::emptyStateBuckets(const model::AwsRuntime &runtime) const

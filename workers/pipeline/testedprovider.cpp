@@ -37,21 +37,21 @@ QString unwrappedLog(QString log)
 
 } // namespace
 
-void preferTestedProvider(RunContext &run, PlannedStep &init)
+void TestedProvider::prefer(PlannedStep &init)
 {
     const QString path = init.process.folder + u"/.terraform.lock.hcl"_s;
     // A killed run can have left the proposal.
-    if (init.kind != events::StepKind::Init || run.request.upgradeProviders ||
+    if (init.kind != events::StepKind::Init || m_checkout.request.upgradeProviders ||
         (QFile::exists(path) && contentsOf(path) != proposedLockFile()))
         return;
-    const QByteArray proposal = proposedLockFile(run.testedLockFile);
+    const QByteArray proposal = proposedLockFile(m_lockFile);
     if (!files::replaceFile(path, proposal))
         return;
-    init.repeats = [&run, path, proposal](const QString &log, bool hasFailed) {
+    init.repeats = [this, path, proposal](const QString &log, bool hasFailed) {
         const QByteArray result = contentsOf(path);
         if (const auto locked = providers::readLockFile(result); locked && !hasFailed) {
             if (locked->version == QByteArrayView(testedProviderVersion))
-                run.testedLockFile = result;
+                m_lockFile = result;
             return false;
         }
         if (result != proposal || !QFile::remove(path))
@@ -59,29 +59,30 @@ void preferTestedProvider(RunContext &run, PlannedStep &init)
         const QString text = unwrappedLog(log);
         const bool isUnavailable = text.contains("is no longer available"_L1) ||
                                    text.contains("does not have a package available"_L1);
-        if (isUnavailable && std::ranges::none_of(run.notes, [](const events::Note &note) {
+        if (isUnavailable && std::ranges::none_of(m_checkout.session.notes, [](const events::Note &note) {
                 return events::isOfKind(note, Notice::ProviderUntested);
             }))
-            run.warn(Notice::ProviderUntested,
-                     tr("Your provider mirror lacks version %1 of the AWS provider, with which CSIS Studio "
-                        "is tested. The project uses "
-                        "the newest allowed version instead.")
-                         .arg(testedProviderVersion));
+            m_checkout.session.warn(
+                Notice::ProviderUntested,
+                tr("Your provider mirror lacks version %1 of the AWS provider, with which CSIS Studio "
+                   "is tested. The project uses "
+                   "the newest allowed version instead.")
+                    .arg(testedProviderVersion));
         return hasFailed &&
                (isUnavailable || text.contains("does not match configured version constraint"_L1));
     };
 }
 
-void preferTestedProvider(RunContext &run, PlannedStep &init, const lifecycle::Root &root)
+void TestedProvider::prefer(PlannedStep &init, const lifecycle::Root &root)
 {
-    const meta::MetaState &meta = run.tree.meta;
+    const meta::MetaState &meta = m_checkout.meta();
     const meta::AppliedRoots applied = meta::appliedRoots(meta);
     // The first releases did not record which root modules they had applied.
     const bool isDeployed =
         !meta.storageState.isEmpty() ||
         std::ranges::any_of(meta.launchParams, [](const auto &one) { return one.launched; });
     if (applied.isEmpty() ? !isDeployed : !applied.contains(root.name))
-        preferTestedProvider(run, init);
+        prefer(init);
 }
 
 } // namespace csis::runs

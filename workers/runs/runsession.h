@@ -55,6 +55,11 @@ struct RunSession : Channels
     /// Ends the run politely; called again, less so.
     void stop();
     bool stopped() const { return stopsAsked > 0; }
+    /// Whether the run continues after a step with this result.
+    bool goesOn(StageResult result = StageResult::Done) const
+    {
+        return result == StageResult::Done && !stopped();
+    }
 
     /// Keeps the first error.
     StageResult fail(const QString &message);

@@ -53,7 +53,6 @@ public:
         const bool planOnly = m_planOnly || global.dryRun;
         static_cast<events::RunSettings &>(m_request) =
             events::RunSettings::planOrApply(planOnly, !m_yes && !planOnly);
-        m_request.bootstrap = m_options;
         for (const QString &text : std::as_const(m_allowChange)) {
             const Result<gate::GuardSanction> allowed = gate::allowedChange(text);
             if (!allowed)
@@ -71,7 +70,7 @@ public:
                 stop();
         });
         runs::CommandAnswer answer =
-            runs::runBootstrap(treeOptions(global), m_request, review.channels(), stop);
+            runs::runBootstrap(treeOptions(global), m_options, m_request, review.channels(), stop);
         if (!global.json)
             answer.err.removeIf([&review](const QString &line) { return review.hasSaid(line); });
         if (console.printsEvents())
