@@ -286,6 +286,7 @@ class StrictAccount(ProjectTest):
             do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = forward
 
         server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler))
+        server.socket.listen(128)  # the default of five would delay parallel requests by a second
         server.handle_error = lambda *_: print("proxy:", repr(sys.exception()), file=sys.stderr)
         if certificate:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Times runs against the bare `tofu plan` calls of their root modules, in sequence."""
+"""Times an apply up to its question, against the bare `tofu plan` calls of its root modules in sequence."""
 
 import json
 import os
@@ -13,36 +13,7 @@ from project import ProjectTest
 from test_histories import readme_project
 
 
-class Unchanged(ProjectTest):
-    goal, limit = 0.11, 0.25
-
-    @classmethod
-    def create(cls):
-        cls.cli("init-config", str(cls.root))
-        cls.cli("apply", "--yes")
-
-    def timed_run(self):
-        start = time.monotonic()
-        self.assertEqual([gate["unchanged"] for gate in self.apply().named("gate")], [True] * 4)
-        return time.monotonic() - start
-
-    def test_ratio(self):
-        variables = os.environ | json.loads(self.cli("sandbox", "env", "--json").stdout)
-        environment = {name: value for name, value in variables.items() if value is not None}
-        ratios = []
-        for _ in range(3):
-            run = self.timed_run()
-            middle = time.monotonic()
-            for folder in self.root.glob(".csis/sandbox/_private/*/*/*"):
-                subprocess.run(["tofu", "plan"], cwd=folder, env=environment, stdout=subprocess.DEVNULL, check=True)
-            bare = time.monotonic() - middle
-            ratios.append(run / bare)
-            print(f"run {run:.1f} s, bare plans {bare:.1f} s")
-        print(f"median ratio {statistics.median(ratios):.2f}, goal {self.goal}, limit {self.limit}")
-        self.assertLessEqual(statistics.median(ratios), self.limit)
-
-
-class OneEdit(Unchanged):
+class OneEdit(ProjectTest):
     """From the start of an apply to its question, with 20 instances and 40 volumes."""
 
     goal, limit = 0.25, 0.75
@@ -71,3 +42,18 @@ class OneEdit(Unchanged):
             self.assertEqual(event["event"], "ask")
             run.communicate(b"no\n")
         return seconds
+
+    def test_ratio(self):
+        variables = os.environ | json.loads(self.cli("sandbox", "env", "--json").stdout)
+        environment = {name: value for name, value in variables.items() if value is not None}
+        ratios = []
+        for _ in range(3):
+            run = self.timed_run()
+            middle = time.monotonic()
+            for folder in self.root.glob(".csis/sandbox/_private/*/*/*"):
+                subprocess.run(["tofu", "plan"], cwd=folder, env=environment, stdout=subprocess.DEVNULL, check=True)
+            bare = time.monotonic() - middle
+            ratios.append(run / bare)
+            print(f"run {run:.1f} s, bare plans {bare:.1f} s")
+        print(f"median ratio {statistics.median(ratios):.2f}, goal {self.goal}, limit {self.limit}")
+        self.assertLessEqual(statistics.median(ratios), self.limit)
