@@ -63,13 +63,24 @@ void Lease::keepAlive(const std::stop_token &stop, const std::function<void()> &
 Result<void> Lease::write(std::chrono::milliseconds validFor, bool isAcquiring)
 {
     const std::scoped_lock lock(m_writing);
-    const Result<RecordStore::Value> stored = m_store->get(m_key);
-    if (!stored)
-        return std::unexpected(stored.error());
-    const QJsonObject held = QJsonDocument::fromJson(stored->bytes).object();
+    const auto replaceValue = [&](const RecordStore::Value &stored) {
+        return replace(stored, validFor, isAcquiring);
+    };
+    // Usually nobody else has written since. Otherwise the current value says who has.
+    if (const std::optional<RecordStore::Value> own = m_store->lastWritten(m_key)) {
+        if (Result<void> written = replaceValue(*own); written || written.error().id != "stateless.lease"_L1)
+            return written;
+    }
+    return m_store->get(m_key).and_then(replaceValue);
+}
+
+Result<void> Lease::replace(const RecordStore::Value &stored, std::chrono::milliseconds validFor,
+                            bool isAcquiring)
+{
+    const QJsonObject held = QJsonDocument::fromJson(stored.bytes).object();
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QDateTime expires = QDateTime::fromString(held["expires"_L1].toString(), Qt::ISODateWithMs);
-    if (!stored->version.isEmpty() && !expires.isValid())
+    if (!stored.version.isEmpty() && !expires.isValid())
         return failure(
             u"stateless.lease"_s,
             say("%1 in the record store is damaged. Delete it when no apply is running.").arg(m_key));
@@ -80,14 +91,14 @@ Result<void> Lease::write(std::chrono::milliseconds validFor, bool isAcquiring)
                            .arg(held["holder"_L1].toString(), expires.toString(Qt::ISODate)));
     }
     if (isAcquiring)
-        m_followsAnotherHolder = !stored->version.isEmpty() && held["token"_L1] != m_token;
+        m_followsAnotherHolder = !stored.version.isEmpty() && held["token"_L1] != m_token;
     const QString holder =
         u"%1@%2, process %3"_s.arg(qEnvironmentVariable("USER"), QSysInfo::machineHostName(),
                                    QString::number(QCoreApplication::applicationPid()));
     const QJsonObject ours{{u"token"_s, m_token},
                            {u"holder"_s, holder},
                            {u"expires"_s, now.addMSecs(validFor.count()).toString(Qt::ISODateWithMs)}};
-    const Result<bool> written = m_store->putIf(m_key, QJsonDocument(ours).toJson(), stored->version);
+    const Result<bool> written = m_store->putIf(m_key, QJsonDocument(ours).toJson(), stored.version);
     if (!written)
         return std::unexpected(written.error());
     if (!*written)

@@ -39,6 +39,8 @@ public:
 
 private:
     Result<void> write(std::chrono::milliseconds validFor, bool isAcquiring);
+    Result<void> replace(const RecordStore::Value &stored, std::chrono::milliseconds validFor,
+                         bool isAcquiring);
     void keepAlive(const std::stop_token &stop, const std::function<void()> &lost);
 
     std::shared_ptr<RecordStore> m_store;

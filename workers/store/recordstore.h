@@ -34,6 +34,9 @@ public:
 
     virtual ~RecordStore() = default;
     virtual Result<Value> get(const QString &key) = 0;
+    /// What this store has last written, if it knows that without a request. putIf() notices if it is
+    /// outdated.
+    virtual std::optional<Value> lastWritten(const QString &) const { return std::nullopt; }
     /// Writes only if the key still has `version`. Returns false if it does not.
     virtual Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) = 0;
 };

@@ -18,6 +18,7 @@
 
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QScopedValueRollback>
 #include <QUuid>
 
 using namespace Qt::StringLiterals;
@@ -67,6 +68,10 @@ QString BackendGuard::leaseProblem()
         return isStateless && m_inputs.tree.target == Target::Cloud ? tr("its backend has no `lease_store`")
                                                                     : QString();
     }
+    // Without a question, nobody could act on the answer. acquire() then has this attempt too.
+    m_hasSpareAttempt = m_session.settings.applies() && !m_session.settings.asks() && m_backend->hasLocking();
+    if (m_hasSpareAttempt)
+        return {};
     const Result<void> usable = process::aside([this] {
         return m_backend->leaseStore().and_then([this](const auto &store) {
             if (m_session.settings.applies() && !m_lease)
@@ -127,6 +132,8 @@ Result<void> BackendGuard::acquire()
             return failureWith(u"state.locked"_s, locked.message, locked.advice);
         }
         if (error.id != leaseIsHeld && error.id != "state.absent"_L1 && !m_isLeasePromised) {
+            if (std::exchange(m_hasSpareAttempt, false))
+                continue;
             m_hasNoLease = true;
             events::Note note = events::makeWarning(
                 Notice::NoLease,
@@ -228,6 +235,12 @@ BackendGuard::pendingRecords(const std::optional<lifecycle::RootState> &state, c
     next = stored.records;
     next->advance(author);
     return next;
+}
+
+bool BackendGuard::hasPendingRecords(const QString &commit)
+{
+    const QScopedValueRollback recalled(m_view, m_backend ? m_backend->lastView() : std::nullopt);
+    return pendingRecords(std::nullopt, commit).has_value();
 }
 
 Result<void> BackendGuard::publish(const lifecycle::SharedRecords &records)

@@ -28,7 +28,7 @@ public:
     void outlastLease();
     bool isShared() const { return m_backend != nullptr; }
 
-    /// Why no lease will protect the side effects; empty if one will. A run that applies tries a write.
+    /// Why no lease will protect the side effects; empty if one will. A run that will ask tries a write.
     QString leaseProblem();
     /// Waits for the lease. The caller must hold the checkout's apply lock: a lease that a killed run of this
     /// checkout left is taken over.
@@ -52,6 +52,8 @@ public:
     /// of a stateless apply. `commit` is the configuration's.
     std::optional<lifecycle::SharedRecords> pendingRecords(const std::optional<lifecycle::RootState> &state,
                                                            const QString &commit) const;
+    /// The same question about what the run has read last, so it takes no request.
+    bool hasPendingRecords(const QString &commit);
     Result<void> publish(const lifecycle::SharedRecords &records);
 
 private:
@@ -68,6 +70,7 @@ private:
     std::optional<lifecycle::BackendView> m_view;
     std::unique_ptr<stateless::Lease> m_lease;
     bool m_isLeasePromised = false; ///< the review did not say that there is none
+    bool m_hasSpareAttempt = false;
     bool m_hasNoLease = false;
     QString m_name = lifecycle::shownName(*m_inputs.tree.configuration, m_root.name);
 };

@@ -180,8 +180,11 @@ Result<lifecycle::BackendView> SharedBackend::read(const std::stop_token &stop)
 {
     const Result<stateless::RecordStore::Value> stored = open().and_then(
         [&] { return m_state ? m_state->read(stop) : m_records->get(keyPrefix() + u"/meta-state.yaml"_s); });
-    if (!stored)
-        return std::unexpected(stored.error());
+    return stored.and_then(std::bind_front(&SharedBackend::viewOf, this));
+}
+
+Result<lifecycle::BackendView> SharedBackend::viewOf(const stateless::RecordStore::Value &stored)
+{
     lifecycle::BackendView view;
     if (m_state) {
         const Result<lifecycle::RootState> state = lifecycle::readRootState(m_state->state());
@@ -189,14 +192,14 @@ Result<lifecycle::BackendView> SharedBackend::read(const std::stop_token &stop)
             return std::unexpected(state.error());
         view.state = *state;
     }
-    if (!stored->bytes.isEmpty()) {
-        const Result<lifecycle::SharedRecords> records = lifecycle::SharedRecords::decode(stored->bytes);
+    if (!stored.bytes.isEmpty()) {
+        const Result<lifecycle::SharedRecords> records = lifecycle::SharedRecords::decode(stored.bytes);
         if (!records)
             return std::unexpected(records.error());
         view.records = *records;
     }
-    m_version = stored->version;
-    return view;
+    m_version = stored.version;
+    return m_view.emplace(view);
 }
 
 Result<lifecycle::BackendView> SharedBackend::write(const lifecycle::SharedRecords &records)
@@ -207,7 +210,9 @@ Result<lifecycle::BackendView> SharedBackend::write(const lifecycle::SharedRecor
         return std::unexpected(written.error());
     if (!*written)
         return failure(u"run.stale"_s, tr("another run wrote to the backend at the same time"));
-    return read();
+    const std::optional<stateless::RecordStore::Value> own =
+        m_state ? m_state->lastWritten({}) : std::nullopt;
+    return own ? viewOf(*own) : read();
 }
 
 Result<void> SharedBackend::waitForLock(const std::stop_token &stop)

@@ -39,6 +39,7 @@ public:
     void expectState(StateStore::Expected expected);
     /// Identifies what read() last returned. Nothing before the first.
     const std::optional<QString> &version() const { return m_version; }
+    const std::optional<lifecycle::BackendView> &lastView() const { return m_view; }
     /// The OpenTofu state of that time. Nothing for a stateless builder.
     std::optional<QByteArray> lastState() const;
     /// Fails if anything was written after the last read(). Returns the backend's new contents.
@@ -56,6 +57,7 @@ private:
     QString workspaceOf(Part part) const;
     std::shared_ptr<StateStore> storeOf(Part part) const;
     Result<void> open();
+    Result<lifecycle::BackendView> viewOf(const stateless::RecordStore::Value &stored);
 
     config::ConfigurationPtr m_configuration;
     const model::Builder &m_builder;
@@ -66,6 +68,7 @@ private:
     std::shared_ptr<stateless::RecordStore> m_records;
     std::shared_ptr<stateless::RecordStore> m_leases;
     std::optional<QString> m_version;
+    std::optional<lifecycle::BackendView> m_view;
 };
 
 } // namespace csis::runs

@@ -86,7 +86,10 @@ Result<void> StateStore::push(const QByteArray &expected, const QByteArray &stat
     using enum BucketState::Write;
     const Result<BucketState::Write> written = m_usesBucket ? m_bucket->replace(expected, state) : Locked;
     if (written == Done)
-        return {};
+        return remember(state).transform([this](const Value &value) {
+            const std::scoped_lock lock(m_mutex);
+            m_written = value;
+        });
     if (written == Outdated)
         return failure(u"run.stale"_s, tr("another run wrote to the backend at the same time"));
     return client({}).and_then(
@@ -103,15 +106,25 @@ Result<void> StateStore::waitForLock(const std::stop_token &stop)
 
 Result<stateless::RecordStore::Value> StateStore::read(const std::stop_token &stop)
 {
-    const Result<QByteArray> state = pullExpected(stop);
-    const Result<gate::StoredValue> stored =
-        state.and_then([this](const QByteArray &json) { return gate::readStoredValue(json, m_resource); });
+    return pullExpected(stop).and_then([this](const QByteArray &state) { return remember(state); });
+}
+
+std::optional<stateless::RecordStore::Value> StateStore::lastWritten(const QString &) const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_written;
+}
+
+Result<stateless::RecordStore::Value> StateStore::remember(const QByteArray &state)
+{
+    const Result<gate::StoredValue> stored = gate::readStoredValue(state, m_resource);
     if (!stored)
         return std::unexpected(stored.error());
     if (m_sharing == Sharing::Alone && stored->hasOtherResources)
         return failure(u"state.command"_s, tr("its location holds a state with other resources"));
     const std::scoped_lock lock(m_mutex);
-    m_state = *state;
+    m_state = state;
+    m_written.reset();
     const bool isEmpty = stored->text.isEmpty() && !stored->hasOtherResources;
     m_version = isEmpty ? QString() : u"%1:%2"_s.arg(stored->lineage).arg(stored->serial);
     return Value{stored->text, m_version};
@@ -129,6 +142,7 @@ Result<bool> StateStore::putIf(const QString &, const QByteArray &bytes, const Q
     if (version != m_version)
         return false;
     const QByteArray expected = m_state;
+    m_written.reset();
     lock.unlock();
     const Result<void> pushed =
         gate::withStoredValue(expected, m_resource, bytes, QUuid::createUuid().toString(QUuid::WithoutBraces))

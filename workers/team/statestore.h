@@ -21,6 +21,7 @@ public:
                Sharing sharing, int lockTimeoutSeconds);
 
     Result<Value> get(const QString &) override { return read({}); }
+    std::optional<Value> lastWritten(const QString &key) const override;
     Result<bool> putIf(const QString &key, const QByteArray &bytes, const QString &version) override;
 
     /// S3 can deny for a while that a new object exists, so a state that is known to exist is read again.
@@ -43,6 +44,7 @@ private:
     Result<QByteArray> pull(const std::stop_token &stop);
     Result<QByteArray> pullExpected(const std::stop_token &stop);
     Result<void> push(const QByteArray &expected, const QByteArray &state);
+    Result<Value> remember(const QByteArray &state);
     Result<BackendClient> client(const std::stop_token &stop);
 
     std::unique_ptr<BucketState> m_bucket;
@@ -55,6 +57,7 @@ private:
     mutable std::mutex m_mutex;
     QByteArray m_state;
     QString m_version;
+    std::optional<Value> m_written; ///< until the next read
     Expected m_expected = Expected::Anything;
 };
 
