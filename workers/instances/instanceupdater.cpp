@@ -177,9 +177,17 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
         problems.append(
             tr("Instance %1 (%2) is not up to date: %3").arg(name, instances.value(name), error.message));
     };
+    // The threads only talk to AWS. The project and its meta-state stay with this one.
+    QThreadPool pool;
+    pool.setMaxThreadCount(parallelUpdates);
+    std::map<QString, Result<QString>> launchScripts;
+    for (const auto &[name, id] : instances.asKeyValueRange())
+        pool.start(
+            [&script = launchScripts[name], client, id] { script = cloud::launchScriptOf(client, id); });
+    pool.waitForDone();
     std::vector<Job> jobs;
     for (const auto &[name, id] : instances.asKeyValueRange()) {
-        if (Result<Job> job = prepare(client, name, id, operations::LiveUpdate::Action::Update))
+        if (Result<Job> job = prepare(launchScripts[name], name, id, operations::LiveUpdate::Action::Update))
             jobs.push_back(std::move(*job));
         else
             report(name, job.error());
@@ -189,9 +197,6 @@ Result<void> InstanceUpdater::perform(const cloud::AwsClient &client, const QMap
         const QMutexLocker lock(&printing);
         m_progress(line);
     };
-    // The threads only talk to AWS. The project and its meta-state stay with this one.
-    QThreadPool pool;
-    pool.setMaxThreadCount(parallelUpdates);
     for (Job &job : jobs)
         pool.start([&job, &progress, client] { job.run(client, progress); });
     pool.waitForDone();
@@ -209,13 +214,14 @@ Result<void> InstanceUpdater::secureSsh(const cloud::AwsClient &client, const QS
                                         const QString &id) const
 {
     const Result<live::Invocation> answer =
-        prepare(client, name, id, operations::LiveUpdate::Action::Secure).and_then([&](const Job &job) {
-            const auto script = [&](const QDateTime &givesUp) {
-                return job.update.script(QDateTime::currentDateTimeUtc(), givesUp);
-            };
-            return cloud::runOnInstance(client,
-                                        {name, id, script, commandSeconds, u"secure "_s + name, m_progress});
-        });
+        prepare(cloud::launchScriptOf(client, id), name, id, operations::LiveUpdate::Action::Secure)
+            .and_then([&](const Job &job) {
+                const auto script = [&](const QDateTime &givesUp) {
+                    return job.update.script(QDateTime::currentDateTimeUtc(), givesUp);
+                };
+                return cloud::runOnInstance(
+                    client, {name, id, script, commandSeconds, u"secure "_s + name, m_progress});
+            });
     if (answer && operations::isSimulated(answer->out)) {
         m_progress(tr("Password logins are off on instance %1 (simulated)").arg(name));
         return {};
@@ -235,11 +241,10 @@ Result<void> InstanceUpdater::secureSsh(const cloud::AwsClient &client, const QS
         {{}, answer ? QList<Remedy>() : answer.error().advice.remedies});
 }
 
-Result<InstanceUpdater::Job> InstanceUpdater::prepare(const cloud::AwsClient &client, const QString &name,
-                                                      const QString &id,
+Result<InstanceUpdater::Job> InstanceUpdater::prepare(const Result<QString> &launchScript,
+                                                      const QString &name, const QString &id,
                                                       operations::LiveUpdate::Action action) const
 {
-    const Result<QString> launchScript = cloud::launchScriptOf(client, id);
     if (!launchScript)
         return std::unexpected(launchScript.error());
     lifecycle::InstanceUpdates updates(*m_configuration, m_tree.meta);

@@ -33,7 +33,7 @@ public:
 private:
     struct Job;
 
-    Result<Job> prepare(const cloud::AwsClient &client, const QString &name, const QString &id,
+    Result<Job> prepare(const Result<QString> &launchScript, const QString &name, const QString &id,
                         operations::LiveUpdate::Action action) const;
     Result<void> finish(const Job &job);
 
