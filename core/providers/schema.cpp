@@ -77,6 +77,16 @@ Result<Schema> trimSchema(const Schema &schema, const TypeNames &keep)
     return trimmed;
 }
 
+bool acceptsConfiguration(const QByteArray &response)
+{
+    constexpr protozero::pbf_tag_type diagnostics = 2;
+    try {
+        return !protozero::pbf_reader(response.constData(), size_t(response.size())).next(diagnostics);
+    } catch (const protozero::exception &) {
+        return false;
+    }
+}
+
 QByteArray encodeSchema(const Schema &schema)
 {
     QByteArray payload;

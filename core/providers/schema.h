@@ -27,6 +27,9 @@ struct Schema
 /// the schema is malformed or lacks one of the names, or if each provider process must be asked for it.
 Result<Schema> trimSchema(const Schema &schema, const TypeNames &keep);
 
+/// Whether a response to PrepareProviderConfig has neither an error nor a warning.
+bool acceptsConfiguration(const QByteArray &response);
+
 /// The contents of a cache file, which carry their own checksum.
 QByteArray encodeSchema(const Schema &schema);
 /// Nothing if the bytes are damaged.

@@ -132,7 +132,7 @@ process::Command ProviderFixture::command(const QStringList &arguments) const
 
 Result<providers::Attachment> ProviderFixture::attach(const process::Command &command)
 {
-    m_reuse.setSandbox(true);
+    m_reuse.allowApplies(true);
     return m_reuse.attach(command, m_program);
 }
 

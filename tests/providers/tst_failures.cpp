@@ -183,7 +183,8 @@ private Q_SLOTS:
     void damagedCache()
     {
         QCOMPARE(reasonToDecline(plan()), QString());
-        const QFileInfoList files = QDir(m_fixture.cache()).entryInfoList(QDir::Files);
+        const QFileInfoList files =
+            QDir(m_fixture.cache()).entryInfoList({u"*.checksum"_s, u"*.schema"_s}, QDir::Files);
         QCOMPARE(files.size(), 2);
         QByteArrayList intact;
         for (const QFileInfo &file : files) {
@@ -247,6 +248,21 @@ private Q_SLOTS:
         QVERIFY2(attachment, test::why(attachment));
         QCOMPARE(exitCodeOfPlan(*attachment), 1);
         QCOMPARE(causeOf(*attachment), QString());
+    }
+
+    void onlyAnAcceptedConfigurationIsRemembered()
+    {
+        const auto count = [this] { return QDir(m_fixture.cache()).entryList({u"*.accepted"_s}).size(); };
+        const auto validate = [this](const QByteArray &setting) {
+            return m_fixture.write(u"provider.tf"_s, "provider \"aws\" {\n  " + setting + "\n}\n") &&
+                   m_fixture.run({u"validate"_s}, true).has_value();
+        };
+        const qsizetype before = count();
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            QVERIFY(validate("allowed_account_ids = [\"1\"]"));
+            QVERIFY(!validate("allowed_account_ids = [\"1\"]\n  forbidden_account_ids = [\"2\"]"));
+            QCOMPARE(count(), before + 1);
+        }
     }
 
     void missingType()

@@ -63,8 +63,11 @@ class Sandbox(ReuseTest):
 class Cloud(ReuseTest):
     target = "cloud"
 
-    def test_only_the_plan_reuses_the_provider(self):
+    def test_an_apply_that_creates_does_not_reuse_the_provider(self):
         self.set("storages", "one", groups=GROUPS)
         run = self.apply("storage")
         self.assertIn("The provider is reused", self.log(run, "plan"))
         self.assertIn("not reused: this apply changes a real account", self.log(run, "apply"))
+        self.set("storages", "one", tags={"purpose": "test"})
+        self.assertIn("The provider is reused", self.log(self.apply("storage"), "apply"))
+        self.assertIn({"Key": "purpose", "Value": "test"}, self.volume("one")["Tags"])

@@ -23,7 +23,7 @@ constexpr int notStarted = 127;
 void runAttached(const process::Command &command, QProcess &tofu)
 {
     ProviderReuse reuse;
-    reuse.setSandbox(command.environment.value(u"CSIS_TARGET"_s) == "sandbox"_L1);
+    reuse.allowApplies(true);
     const Result<Attachment> attachment = reuse.attach(command, command.program);
     tofu.setProcessEnvironment(attachment ? attachment->environment() : command.environment);
     tofu.setProcessChannelMode(QProcess::ForwardedChannels);

@@ -13,7 +13,7 @@ inline constexpr QLatin1StringView hostArgument{"host-apply"};
 /// reuse the provider, this returns a command that holds the relay for exactly as long as OpenTofu runs.
 std::optional<process::Command> hostedApply(const process::Command &command);
 
-/// Runs OpenTofu in this process group, attached if CSIS_TARGET is the sandbox. Ends as OpenTofu ended.
+/// Runs OpenTofu in this process group, attached if that is possible. Ends as OpenTofu ended.
 int hostApply(const QStringList &commandLine);
 
 } // namespace csis::providers

@@ -33,7 +33,7 @@ void CacheFile::write(const QByteArray &bytes) const
 {
     const QDateTime expired = QDateTime::currentDateTimeUtc().addDays(-30);
     for (const QFileInfo &file :
-         QDir(m_folder).entryInfoList({u"*.checksum"_s, u"*.schema"_s}, QDir::Files)) {
+         QDir(m_folder).entryInfoList({u"*.checksum"_s, u"*.schema"_s, u"*.accepted"_s}, QDir::Files)) {
         if (file.lastModified() < expired)
             QFile::remove(file.filePath());
     }

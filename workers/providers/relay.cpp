@@ -3,6 +3,7 @@
 #include "workers/providers/relay.h"
 
 #include "workers/files/largefile.h"
+#include "workers/providers/cachefile.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>
@@ -46,6 +47,10 @@ Relay::Relay(Settings settings) : m_settings(std::move(settings))
 {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &Relay::accept);
+    if (m_settings.environment)
+        m_unconfigured = &m_providers.emplace_back(
+            process::Command{m_settings.executable, {}, m_settings.rootFolder, *m_settings.environment},
+            m_settings.socketFolder);
 }
 
 bool Relay::listen(const QString &socket)
@@ -81,6 +86,10 @@ bool Relay::admit(const QLocalSocket &socket)
     if (folder != QFileInfo(m_settings.rootFolder).canonicalFilePath() ||
         m_providerCommand.environment.isEmpty())
         return false;
+    if (m_settings.environment != m_providerCommand.environment) {
+        m_unconfigured = nullptr;
+        m_providers.clear();
+    }
     m_peer = peer;
     return true;
 }
@@ -101,6 +110,8 @@ void Relay::answer(Client &client, int stream, const QByteArray &method, const Q
             stream, m_settings.schema.identities.transform(replyWith).value_or(unimplemented));
     if (name == "Stop" && !client.configured && !m_unconfigured)
         return client.connection.reply(stream, replyWith({}));
+    if (name == "PrepareProviderConfig")
+        return validateConfiguration(client, stream, method, body);
     if (name == "Configure")
         client.configuration = QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex();
     PlanReplies *replies = PlanReplies::isRepeatable(name) ? m_settings.replies.get() : nullptr;
@@ -112,10 +123,31 @@ void Relay::answer(Client &client, int stream, const QByteArray &method, const Q
         .call(method, body, [this, &client, stream, replies, request](const GrpcReply &reply) {
             if (replies)
                 replies->add(request, reply);
-            if (reply.status == GrpcReply::Unavailable)
-                Q_EMIT failed(tr("the provider stopped responding"));
-            client.connection.reply(stream, reply);
+            deliver(client, stream, reply);
         });
+}
+
+// The provider checks its own whole schema in this call, which takes over a second. OpenTofu reads only the
+// diagnostics of the reply, so the cache needs no part of the configuration.
+void Relay::validateConfiguration(Client &client, int stream, const QByteArray &method,
+                                  const QByteArray &body)
+{
+    const CacheFile accepted(m_settings.cacheFolder, u"accepted"_s, m_settings.checksum + body);
+    if (accepted.read() == "accepted\n")
+        return client.connection.reply(stream, replyWith({}));
+    providerFor(client, false).call(method, body, [this, &client, stream, accepted](const GrpcReply &reply) {
+        if (reply.status == GrpcReply::Ok &&
+            grpcMessage(reply.body).transform(acceptsConfiguration).value_or(false))
+            accepted.write("accepted\n");
+        deliver(client, stream, reply);
+    });
+}
+
+void Relay::deliver(Client &client, int stream, const GrpcReply &reply)
+{
+    if (reply.status == GrpcReply::Unavailable)
+        Q_EMIT failed(tr("the provider stopped responding"));
+    client.connection.reply(stream, reply);
 }
 
 ProviderProcess &Relay::providerFor(Client &client, bool configures)

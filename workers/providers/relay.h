@@ -13,7 +13,7 @@
 namespace csis::providers {
 
 /// Acts as the AWS provider for one OpenTofu process. It answers requests for the schema itself, and forwards
-/// the other calls to a provider that it starts when the first of them arrives.
+/// the other calls to a provider that it starts.
 ///
 /// OpenTofu opens a connection where it would have started a provider. A connection that sends Configure gets
 /// a process to itself, so no process is ever configured twice or called on behalf of another configuration.
@@ -28,6 +28,10 @@ public:
         QString socketFolder;
         Schema schema;
         std::shared_ptr<PlanReplies> replies = {}; ///< null: every request is forwarded
+        QString cacheFolder = {};
+        QByteArray checksum = {}; ///< of the provider
+        /// That of the OpenTofu process, if the provider is certain to be needed. It then starts at once.
+        std::optional<QProcessEnvironment> environment = {};
     };
 
     explicit Relay(Settings settings);
@@ -50,6 +54,8 @@ private:
     void accept();
     bool admit(const QLocalSocket &socket);
     void answer(Client &client, int stream, const QByteArray &method, const QByteArray &body);
+    void validateConfiguration(Client &client, int stream, const QByteArray &method, const QByteArray &body);
+    void deliver(Client &client, int stream, const GrpcReply &reply);
     ProviderProcess &providerFor(Client &client, bool configures);
 
     Settings m_settings;

@@ -98,7 +98,7 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
     const std::optional<QByteArray> knownState = m_knownStates.take(command.folder);
     if (const Result<void> allowed = checkCommand(command, tofu); !allowed)
         return std::unexpected(allowed.error());
-    if (isApply(command) && !m_isSandbox)
+    if (isApply(command) && !m_allowsApplies)
         return failure(u"reuse.apply"_s, tr("this apply changes a real account"));
     // The next command may be an apply, which cannot be repeated.
     if (*m_anyFailed)
@@ -131,9 +131,12 @@ Result<Attachment> ProviderReuse::attach(const process::Command &command, const 
     const auto replies = command.arguments.startsWith(u"plan"_s) ? m_planReplies : nullptr;
     if (replies)
         replies->startPlan();
-    data->relay.emplace(
-        Relay::Settings{package->executable, command.folder, data->sockets.path(), *schema, replies},
-        data->sockets.relaySocket(), m_anyFailed);
+    Relay::Settings settings{package->executable, command.folder, data->sockets.path(), *schema, replies,
+                             m_cacheFolder,       package->hash};
+    // It starts while OpenTofu waits for its backend.
+    if (!replies && (isApply(command) || command.arguments.startsWith(u"plan"_s)))
+        settings.environment = data->command.environment;
+    data->relay.emplace(std::move(settings), data->sockets.relaySocket(), m_anyFailed);
     if (!data->relay->listen())
         return failure(u"reuse.socket"_s, tr("cannot listen on %1").arg(data->sockets.relaySocket()));
     return Attachment(std::move(data));

@@ -62,10 +62,10 @@ public:
     /// command fails with a failureCause(), and is repeated.
     void expectState(const QString &folder, const QByteArray &state) { m_knownStates.insert(folder, state); }
 
-    /// Only applies to the sandbox are attached. If a relay dies during an apply, OpenTofu cannot record what
-    /// the provider was creating.
-    void setSandbox(bool isSandbox) { m_isSandbox = isSandbox; }
-    bool isSandbox() const { return m_isSandbox; }
+    /// If a relay dies during an apply, OpenTofu cannot record what the provider was creating. So allow them
+    /// only for the sandbox, or for a plan that creates nothing.
+    void allowApplies(bool allows) { m_allowsApplies = allows; }
+    bool allowsApplies() const { return m_allowsApplies; }
     /// From now on, a plan gets the replies of the plan before it for the requests that it repeats. Calling
     /// it again forgets those replies.
     void startRepeatedPlans();
@@ -74,7 +74,7 @@ private:
     QString m_cacheFolder;
     std::shared_ptr<PlanReplies> m_planReplies;
     QHash<QString, std::optional<QByteArray>> m_knownStates; ///< by folder
-    bool m_isSandbox = false;
+    bool m_allowsApplies = false;
     QHash<QByteArray, Result<Schema>> m_schemas; ///< by the package's checksum
     std::shared_ptr<std::atomic_bool> m_anyFailed = std::make_shared<std::atomic_bool>(false);
 };

@@ -47,24 +47,6 @@ Result<QList<hcl::Syntax>> readModule(const QDir &folder)
     return module;
 }
 
-// Nothing unless the state is an unencrypted file of the default workspace.
-std::optional<QByteArray> localState(const process::Command &command)
-{
-    const QString data = dataFolder(command);
-    const QJsonValue backend =
-        QJsonDocument::fromJson(contents(data + u"/terraform.tfstate"_s))["backend"_L1];
-    const bool isLocal =
-        !QFileInfo::exists(data + u"/terraform.tfstate"_s) || backend["type"_L1] == "local"_L1;
-    if (!isLocal || command.environment.contains(u"TF_WORKSPACE"_s) ||
-        QFileInfo::exists(data + u"/environment"_s))
-        return std::nullopt;
-    const QString path =
-        QDir(command.folder).filePath(backend["config"_L1]["path"_L1].toString(u"terraform.tfstate"_s));
-    const std::optional<QByteArray> state =
-        QFileInfo::exists(path) ? files::readLargeFile(path) : QByteArray();
-    return state && state->contains("\"encrypted_data\"") ? std::nullopt : state;
-}
-
 Result<QByteArray> readState(const process::Command &command, const QString &tofu)
 {
     constexpr int timeoutMs = 30000;
@@ -84,6 +66,23 @@ QString dataFolder(const process::Command &command)
 {
     const QString chosen = command.environment.value(u"TF_DATA_DIR"_s);
     return QDir(command.folder).absoluteFilePath(chosen.isEmpty() ? u".terraform"_s : chosen);
+}
+
+std::optional<QByteArray> localState(const process::Command &command)
+{
+    const QString data = dataFolder(command);
+    const QJsonValue backend =
+        QJsonDocument::fromJson(contents(data + u"/terraform.tfstate"_s))["backend"_L1];
+    const bool isLocal =
+        !QFileInfo::exists(data + u"/terraform.tfstate"_s) || backend["type"_L1] == "local"_L1;
+    if (!isLocal || command.environment.contains(u"TF_WORKSPACE"_s) ||
+        QFileInfo::exists(data + u"/environment"_s))
+        return std::nullopt;
+    const QString path =
+        QDir(command.folder).filePath(backend["config"_L1]["path"_L1].toString(u"terraform.tfstate"_s));
+    const std::optional<QByteArray> state =
+        QFileInfo::exists(path) ? files::readLargeFile(path) : QByteArray();
+    return state && state->contains("\"encrypted_data\"") ? std::nullopt : state;
 }
 
 Result<RootModule> readRootModule(const process::Command &command, const QString &tofu,

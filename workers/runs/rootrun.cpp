@@ -27,6 +27,14 @@ bool needsApproval(StepKind kind)
            kind == StepKind::Transition;
 }
 
+// A plan that a subclass has read by itself has no resources here.
+bool onlyUpdates(const gate::DetailedPlan &plan)
+{
+    return !plan.resources.isEmpty() && std::ranges::all_of(plan.resources, [](const gate::ResourceChange &one) {
+        return one.action == gate::PlanAction::NoOp || one.action == gate::PlanAction::Read || one.action == gate::PlanAction::Update;
+    });
+}
+
 // The teardown of ephemeral instances plans again after the apply. Reports count that as another pass.
 int teardownsBefore(const QList<PlannedStep> &steps, qsizetype next)
 {
@@ -87,8 +95,20 @@ void RootRun::prepare()
 {
     m_clock.start();
     m_session.runner->begin(m_steps.parent);
-    for (auto kind = nextKind(); kind && kind != StepKind::Plan; kind = nextKind())
+    runUntil(StepKind::Plan);
+}
+
+void RootRun::runUntil(StepKind end)
+{
+    for (auto kind = nextKind(); kind && kind != end; kind = nextKind())
         runStep(*kind);
+}
+
+void RootRun::skipRest(const QString &reason)
+{
+    m_gate.unchanged = true;
+    while (nextKind())
+        m_session.runner->skip(m_steps.steps[m_next++], reason);
 }
 
 void RootRun::runToApproval()
@@ -186,6 +206,7 @@ std::optional<PlannedStep> RootRun::beginStep(StepKind kind)
         step.process.arguments += {u"--plan-json"_s, planJsonPath(), u"--report"_s, runFile(u".gate.json"_s)};
     if (kind == StepKind::Apply && (!m_gate.passed() || m_digest.isEmpty() || planDigest() != m_digest))
         return abort(tr("%1 is not applied: its plan changed after it passed the gate").arg(name()));
+    step.onlyUpdates = kind == StepKind::Apply && onlyUpdates(m_gatedPlan);
     if (const Result<void> ready = beforeStep(step); !ready)
         return abort(ready.error().message, adviceOf(ready.error()));
     return step;

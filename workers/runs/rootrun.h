@@ -46,8 +46,12 @@ public:
     /// The next step, if it is of this kind and has to run. Pass its outcome to finishStep().
     std::optional<PlannedStep> beginStep(events::StepKind kind);
     void finishStep(const process::Outcome &outcome);
+    /// Runs the steps before the next one of this kind.
+    void runUntil(events::StepKind end);
     /// Runs everything before the approval.
     void runToApproval();
+    /// Asks for the approval of the gated plan, unless it has one. Returns whether it has.
+    bool requireApproval();
 
     /// Runs the remaining steps, and asks for approval before the first that changes anything.
     void runRest();
@@ -81,8 +85,8 @@ protected:
     /// Called last, whatever the status.
     virtual Result<void> record() { return {}; }
 
-    /// Asks for the approval of the gated plan, unless it has one. Returns whether it has.
-    bool requireApproval();
+    /// Ends a root module that needs no plan.
+    void skipRest(const QString &reason);
     /// Goes back to the plan, even after a failed step. The new plan needs no approval of its own if it only
     /// does what the approved one would have done.
     void startNextPass();

@@ -58,8 +58,12 @@ process::Command RunningStep::reusingProvider(providers::ProviderReuse &reuse)
 {
     process::Command command = m_step.process;
     const bool isApply = m_step.kind == events::StepKind::Apply;
-    if (isApply && reuse.isSandbox())
-        return providers::hostedApply(command).value_or(command);
+    if (isApply && (reuse.allowsApplies() || m_step.onlyUpdates)) {
+        const std::optional<process::Command> hosted = providers::hostedApply(command);
+        if (hosted)
+            m_log.write("# The provider is reused if possible.\n");
+        return hosted.value_or(command);
+    }
     Result<providers::Attachment> attachment = reuse.attach(command, command.program);
     if (attachment) {
         command.environment = m_attachment.emplace(std::move(*attachment)).environment();

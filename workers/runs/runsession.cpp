@@ -24,7 +24,7 @@ void RunSession::start(RunFolder runFolder, events::RunStarted started)
         events.add(std::move(*file));
     runner = std::make_unique<StepRunner>(events, *folder, console);
     runner->setOpened(opened);
-    runner->providers().setSandbox(started.target.kind == targetName(Target::Sandbox));
+    runner->providers().allowApplies(started.target.kind == targetName(Target::Sandbox));
     started.folder = folder->path();
     started.pid = QCoreApplication::applicationPid();
     events.send(started);

@@ -19,6 +19,7 @@ struct PlannedStep : events::Step {
     /// Done in this process instead of a command. Returns the exit code; an error counts as 1.
     std::function<Result<int>()> work = {};
     bool isKilledOnStop = false; ///< it gets no chance to save anything
+    bool onlyUpdates = false;    ///< it applies a plan that creates and deletes nothing
     /// Called with the step's log when the command has ended. If it returns true, the command runs again.
     std::function<bool(const QString &log, bool hasFailed)> repeats = {};
 };

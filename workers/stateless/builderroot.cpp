@@ -179,7 +179,7 @@ Result<void> BuilderRoot::apply(const std::function<void(const QString &)> &outp
     const QList<ProviderPlace> places = providerPlaces();
     EstateAccess access(*request, m_reporter);
     Tool tool(request->tool, request->environment, request->root);
-    tool.providers().setSandbox(request->isSandbox);
+    tool.providers().allowApplies(request->isSandbox);
     m_stop = [&] {
         access.stop();
         tool.stop();
