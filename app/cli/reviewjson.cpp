@@ -46,10 +46,14 @@ QJsonObject reviewJson(const runreview::Review &review)
     for (const runreview::DeployedResource &one : review.resources)
         resources.append(
             QJsonObject{{u"kind"_s, one.item.kind}, {u"name"_s, one.item.name}, {u"id"_s, one.id}});
+    QJsonObject skipped;
+    for (const events::Skipped &one : review.skipped)
+        skipped.insert(one.root, one.what == events::Skipped::What::Plan ? u"plan"_s : u"refresh"_s);
     const QJsonValue passed =
         roots.isEmpty() ? QJsonValue() : std::ranges::all_of(review.gates, &events::Gate::passed);
     return {{u"changes"_s, changes},
             {u"gate"_s, QJsonObject{{u"passed"_s, passed}, {u"roots"_s, roots}}},
+            {u"skipped"_s, skipped},
             {u"cost"_s, review.cost ? costJson(*review.cost) : QJsonValue()},
             {u"resources"_s, resources}};
 }

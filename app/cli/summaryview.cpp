@@ -72,6 +72,18 @@ QStringList SummaryView::linesOf(runreview::ChangeRow row, const runreview::Revi
     return m_isVerbose ? lines + resourceLines(row, false) : lines;
 }
 
+QStringList SummaryView::newlySkipped(runreview::Review review)
+{
+    review.skipped = review.skipped.mid(std::exchange(m_skippedShown, review.skipped.size()));
+    return runreview::ReviewText::skipped(review);
+}
+
+void SummaryView::showSkipped(const runreview::Review &review)
+{
+    for (const QString &line : newlySkipped(review))
+        m_view.message(line);
+}
+
 void SummaryView::show(const runreview::Review &review)
 {
     m_shown.clear();
@@ -104,6 +116,7 @@ void SummaryView::showNews(const runreview::Review &review)
     }
     if (lines.isEmpty())
         return;
+    lines += newlySkipped(review);
     m_view.message(isFirst ? tr("Summary:") : tr("The next plan adds:"), TerminalView::Color::Bold);
     for (const QString &line : std::as_const(lines))
         m_view.message(u"  "_s + line);

@@ -167,6 +167,7 @@ void TerminalReview::take(const events::RunFinished &finished)
         m_summary.show(now);
     else if (!std::ranges::all_of(now.gates, &events::Gate::passed))
         m_summary.showNews(now);
+    m_summary.showSkipped(now);
     if (finished.cancelled == true)
         m_view.message(tr("Cancelled. Not applied: %1").arg(unappliedIn(now).join(u", "_s)), Color::Yellow);
     else

@@ -157,6 +157,17 @@ struct Waiting
     QList<Destroy> destroys = {};
 };
 
+/// Work that an apply leaves out, because it has just found that AWS matches the last apply.
+struct Skipped
+{
+    /// Without a plan, the root module has no `Plan` and no `Gate`.
+    enum class What { Plan, Refresh };
+
+    QString root;
+    QString lifecycle;
+    What what = What::Plan;
+};
+
 struct Plan
 {
     QString root;
@@ -245,7 +256,7 @@ struct Incompatible
 using Payload = std::variant<RunStarted, Diagnostic, TargetChecked, Blocked, Note, StepsPlanned, StepStarted,
                              StepFinished, Output, Progress, ResourceProgress, Quiet, FilesWritten, Waiting,
                              Estate, Plan, Gate, Ask, Answer, RecordWritten, Resources, Stopping, RunFinished,
-                             Forecast, Remaining, Incompatible>;
+                             Forecast, Remaining, Skipped, Incompatible>;
 
 struct Event
 {

@@ -52,7 +52,8 @@ inline constexpr std::array eventNames{"run-started",
                                        "stop",
                                        "run-finished",
                                        "forecast",
-                                       "remaining"};
+                                       "remaining",
+                                       "skipped"};
 static_assert(eventNames.size() + 1 == std::variant_size_v<Payload>);
 
 /// In the order of the enumerators. An unknown name is read as the field's default value.
@@ -63,6 +64,7 @@ template<>
 inline constexpr std::array names<StepKind>{"clean", "init",    "plan",        "gate",  "apply-check",
                                             "apply", "unmount", "side-effect", "other", "list-side-effects"};
 template<> inline constexpr std::array names<Note::Meaning>{"nothing", "not-checked", "not-done"};
+template<> inline constexpr std::array names<Skipped::What>{"plan", "refresh"};
 template<> inline constexpr std::array names<Answer::Choice>{"no", "yes"};
 template<>
 inline constexpr std::array names<ResourceProgress::Action>{"create", "update", "destroy", "import"};
@@ -192,6 +194,7 @@ CSIS_FIELDS(FilesWritten, always("files", &T::files));
 CSIS_FIELDS(Waiting::Destroy, always("address", &T::address), always("reason", &T::reason));
 CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers),
             ifSet("destroys", &T::destroys));
+CSIS_FIELDS(Skipped, always("root", &T::root), always("lifecycle", &T::lifecycle), always("what", &T::what));
 CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
             ifSet("formerName", &T::formerName), ifSet("wasRevoked", &T::wasRevoked));
 CSIS_FIELDS(HomeLocation, always("kind", &T::kind), always("name", &T::name),

@@ -22,6 +22,7 @@ struct RootReport
     QHash<QString, Operations> progress; ///< by address
     QList<events::Resources::Resource> resources;
     events::Waiting waiting;
+    bool isUnplanned = false; ///< the run found that it needs no plan
     std::optional<events::Answer::Choice> answer;
     QStringList finishedSteps; ///< only of a bake
     bool asked = false;

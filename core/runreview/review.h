@@ -199,6 +199,7 @@ struct Review
     QList<ChangeRow> incidentalRows = {};
     QList<pending::CommonChange> commonChanges = {}; ///< access, and what several rows share
     QStringList news = {};                           ///< what a second question has that was not approved
+    QList<events::Skipped> skipped = {};
 
     QStringList commonTexts() const
     {

@@ -188,6 +188,12 @@ void ReviewBuilder::take(const events::ResourceProgress &progress)
     m_roots[progress.root].progress[progress.address].insert(progress.action, progress);
 }
 
+void ReviewBuilder::take(const events::Skipped &skipped)
+{
+    m_skipped.append(skipped);
+    m_roots[skipped.root].isUnplanned = skipped.what == events::Skipped::What::Plan;
+}
+
 void ReviewBuilder::take(const events::Forecast &forecast)
 {
     m_forecast = forecast;
@@ -437,6 +443,8 @@ QStringList ReviewBuilder::rootNotes() const
     QStringList unchanged;
     QStringList unplanned;
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
+        if (root.isUnplanned)
+            continue; // `skipped` has it
         if (!root.gate)
             unplanned.append(root.waiting.producers.isEmpty()
                                  ? name
@@ -495,10 +503,10 @@ Review::Status ReviewBuilder::statusOf(const Review &review) const
     // A policy such as `protect` changes only meta-state.
     if (m_forecast && std::ranges::any_of(m_forecast->items, pending::isApplicable))
         return hasCompared && review.items.isEmpty() ? Applied : Planned;
-    return review.items.isEmpty() &&
-                   !any([](const RootReport &root) { return !root.gate || !root.gate->unchanged; })
-               ? NoChanges
-               : Planned;
+    const auto mayChange = [](const RootReport &root) {
+        return root.gate ? !root.gate->unchanged : !root.isUnplanned;
+    };
+    return review.items.isEmpty() && !any(mayChange) ? NoChanges : Planned;
 }
 
 void ReviewBuilder::addFailures(Review &review) const
@@ -546,7 +554,8 @@ Review ReviewBuilder::build() const
 
                   // An unattended apply can revoke access even though it is blocked.
                   .isUntouched = !m_hasApproval && (m_started.options.asks() || !m_started.options.applies()),
-                  .isSingleFile = m_isSingleFile};
+                  .isSingleFile = m_isSingleFile,
+                  .skipped = m_skipped};
     for (const auto &[name, root] : m_roots.asKeyValueRange()) {
         addRoot(review, root);
         if (root.asked)

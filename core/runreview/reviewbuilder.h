@@ -44,6 +44,7 @@ public:
     void take(const events::StepFinished &finished);
     void take(const events::ResourceProgress &progress);
     void take(const events::Waiting &waiting) { m_roots[waiting.root].waiting = waiting; }
+    void take(const events::Skipped &skipped);
     void take(const events::Forecast &forecast);
     void take(const events::Remaining &remaining) { m_remaining = remaining; }
     void take(const events::Estate &estate);
@@ -75,6 +76,7 @@ private:
     GateReview m_gates;
     QList<ItemChanges> m_earlierPasses; ///< what they applied
     QStringList m_accounts;
+    QList<events::Skipped> m_skipped;
     QMap<QString, RootReport> m_roots;
     QHash<QString, events::Step> m_steps;
     QHash<QString, QString> m_errorOutput; ///< the end of each step's standard error

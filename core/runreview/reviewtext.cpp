@@ -426,6 +426,26 @@ QList<gate::Attribute> ReviewText::relevantAttributes(const ResourceChange &chan
     return attributes;
 }
 
+QStringList ReviewText::skipped(const Review &review)
+{
+    using enum events::Skipped::What;
+    QMap<events::Skipped::What, QStringList> names;
+    for (const events::Skipped &one : review.skipped) {
+        const QString storages = one.what == Plan ? tr("unchanged storages") : tr("changed storages");
+        names[one.what].append(!review.isSingleFile            ? one.root
+                               : one.lifecycle == "storage"_L1 ? storages
+                                                               : tr("instances"));
+        names[one.what].removeDuplicates();
+    }
+    QStringList sentences;
+    for (const auto &[what, list] : names.asKeyValueRange())
+        sentences.append((what == Plan
+                              ? tr("Not planned, because nothing has changed and no drift was found: %1.")
+                              : tr("Planned without a refresh, because no drift was found: %1."))
+                             .arg(list.join(u", "_s)));
+    return sentences;
+}
+
 QString ReviewText::markdown(const Review &review)
 {
     QStringList totals;
@@ -437,7 +457,7 @@ QString ReviewText::markdown(const Review &review)
     if (review.cost)
         facts.append(costSummary(review));
     QStringList parts{u"# "_s + tr("Run review: %1").arg(headline(review)), explanation(review),
-                      totals.join(u" · "_s), markdownList(facts + review.notes)};
+                      totals.join(u" · "_s), markdownList(facts + review.notes + skipped(review))};
     for (const RunBlock &block : blocksByRoot(review)) {
         QStringList advice = block.advice + remedyLines(review, block.remedies);
         for (QString &sentence : advice)

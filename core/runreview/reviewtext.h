@@ -21,6 +21,8 @@ public:
     static QString costSummary(const Review &review,
                                QString (*describe)(const cost::Difference &) = cost::CostText::difference);
     static QString explanation(const Review &review);
+    /// Sentences that say what the run has left out, and why.
+    static QStringList skipped(const Review &review);
     /// The heading of `Review::resources`, which lacks the root modules that a run did not finish.
     static QString resourcesTitle(const Review &review);
 

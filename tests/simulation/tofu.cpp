@@ -9,6 +9,7 @@
 
 #include <QUuid>
 
+#include <sys/file.h>
 #include <zip.h>
 
 using namespace csis;
@@ -164,8 +165,8 @@ private:
                     m_moved.insert(address.replace(0, move[u"from"_s].size(), move[u"to"_s]), former);
             }
             const QString type = typeOfAddress(address);
-            const QJsonObject now =
-                type.startsWith("aws_"_L1) ? account.find(type, before[u"id"].toString()) : before;
+            const bool isRead = type.startsWith("aws_"_L1) && !m_arguments.contains("-refresh=false"_L1);
+            const QJsonObject now = isRead ? account.find(type, before[u"id"].toString()) : before;
             if (now != before)
                 m_drift.append(change(address, {now.isEmpty() ? u"delete"_s : u"update"_s}, before, now));
             if (!now.isEmpty())
@@ -234,6 +235,9 @@ void applyPlan(const QByteArray &planFile)
     if (state.value(u"serial").toInt() != objectIn(fileBytes(statePath())).value(u"serial").toInt())
         failWith(u"Saved plan is stale"_s);
     AttributesByAddress resources = resourcesOfState(*gate::planMember(planFile, "tfstate"));
+    QFile turn(SimulatedAccount::path() + u".lock"_s); // root modules are applied side by side
+    if (!turn.open(QIODevice::WriteOnly) || ::flock(turn.handle(), LOCK_EX) != 0)
+        failWith(u"cannot lock the account"_s);
     SimulatedAccount account;
     account.set(u"apply"_s, QUuid::createUuid().toString(), u"state"_s, statePath());
     QString error;
@@ -349,7 +353,8 @@ int main(int argc, char **argv)
         print(fileBytes(statePath()));
     else if (command == "push"_L1)
         pushState(arguments.last());
-    else if (command != "fmt"_L1 && command != "validate"_L1 && command != "untaint"_L1)
+    else if (command != "fmt"_L1 && command != "validate"_L1 && command != "untaint"_L1 &&
+             command != "get"_L1)
         failWith(u"the simulation has no command "_s + arguments.join(u' '));
     return 0;
 }

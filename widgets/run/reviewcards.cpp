@@ -386,6 +386,8 @@ void ReviewCards::addNotes(QLayout *layout)
             others[Nothing].mid(0, m_limit));
     else
         add(tr("Notes"), look::Role::Info, others[Nothing].mid(0, m_limit));
+    if (const QStringList skipped = runreview::ReviewText::skipped(m_review); !skipped.isEmpty())
+        layout->addWidget(new look::TextBlock(sentencesHtml({skipped.join(u' ')})));
 }
 
 QWidget *ReviewCards::blockCard(const runreview::RunBlock &block)
