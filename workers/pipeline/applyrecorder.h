@@ -25,6 +25,7 @@ public:
                   const lifecycle::Root &root);
 
     BackendGuard &backend() { return m_backend; }
+    const BackendGuard &backend() const { return m_backend; }
     /// Whether an earlier apply in this checkout has not recorded its result.
     bool isUnfinished() const;
     /// Waits for the other applies of this checkout, and keeps them out until close().
@@ -35,6 +36,9 @@ public:
     Result<void> begin(const QStringList &emptyVolumes);
     /// `beforeSharing` runs when this checkout has the result, and may add to it.
     Result<void> record(Outcome outcome, const std::function<void()> &beforeSharing = [] {});
+
+    /// record() does this by itself.
+    void announceResources(const lifecycle::RootState &state) const;
 
     /// As record() has read it.
     const std::optional<lifecycle::RootState> &state() const { return m_state; }
@@ -61,7 +65,6 @@ private:
     Result<void> share(const std::optional<lifecycle::RootState> &state);
     Result<void> recordPosition();
     Result<void> writeReadModel(const RecordStore &store);
-    void announceResources(const lifecycle::RootState &state) const;
 
     Checkout &m_checkout;
     const Decisions &m_decisions;
