@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/testedprovider.h"
 
+#include "core/meta/applied.h"
 #include "core/providers/lockfile.h"
 #include "workers/files/atomic.h"
 #include "workers/runs/planinputs.h"
