@@ -4,6 +4,7 @@
 #include "tests/cloud/standin.h"
 #include "tests/support/testmain.h"
 #include "workers/cloud/resourceactions.h"
+#include "workers/cloud/sharedanswers.h"
 
 #include <QDateTime>
 #include <QTest>
@@ -57,6 +58,37 @@ private Q_SLOTS:
                    QList<test::Reply>(6, test::Reply{502, "Bad gateway"}) + QList{snapshot("completed")}));
         QVERIFY(cloud::awaitSnapshot(clientOf(service), u"snap-1"_s, ignore));
         QVERIFY(service.requests().last().contains("Credential=KEY3/"));
+    }
+
+    void anAnswerIsSharedOnlyWhileItCanBeTrusted()
+    {
+        const test::StandIn service(inTurn({{503, "busy"}, {200, "<R/>"}}));
+        const cloud::AwsClient client = clientOf(service, u"1"_s);
+        const auto sendsAgain = [&](const cloud::AwsClient &sender) {
+            const int before = service.count("DescribeVpcs");
+            std::ignore = sender.ask({u"ec2"_s, u"DescribeVpcs"_s, {}});
+            return service.count("DescribeVpcs") > before;
+        };
+        cloud::SharedAnswers answers;
+        answers.begin({});
+        QVERIFY(sendsAgain(client));
+        QVERIFY(sendsAgain(client)); // the first response was an outage
+        QVERIFY(!sendsAgain(client));
+        QVERIFY(sendsAgain(clientOf(service))); // its keys may be those of another account
+
+        QVERIFY(client.ask({u"ec2"_s, u"CreateTags"_s, {}}));
+        QVERIFY(sendsAgain(client));
+        QVERIFY(client.pause(0ms));
+        QVERIFY(sendsAgain(client));
+
+        for (int turn = 0; turn < 2; ++turn)
+            QVERIFY(client.get(u"s3"_s, u"bucket/lab.tfstate"_s));
+        QCOMPARE(service.count("lab.tfstate"), 2);
+
+        QVERIFY(!sendsAgain(client));
+        answers.end();
+        QVERIFY(sendsAgain(client));
+        QVERIFY(sendsAgain(client));
     }
 
     void keysThatNeverWorkAreRenewedOnce()

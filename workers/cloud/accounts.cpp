@@ -10,6 +10,7 @@
 #include "workers/cloud/obstacles.h"
 #include "workers/cloud/readinesscheck.h"
 #include "workers/cloud/say.h"
+#include "workers/cloud/sharedanswers.h"
 #include "workers/files/atomic.h"
 
 #include <QDateTime>
@@ -105,7 +106,10 @@ bool isRefuted(const config::Configuration &configuration, const model::AwsRunti
 Result<AwsClient> clientOf(const model::AwsRuntime &runtime, const QProcessEnvironment &environment, const RetryPolicy &retries,
                            const std::stop_token &stop)
 {
-    const Result<Access> access = accessOf(runtime, environment, retries, stop);
+    const model::AwsCredentials &own = runtime.credentials;
+    const QStringList who = QStringList{runtime.region, own.profileName, own.accessKeyId, own.secretAccessKey, own.sessionToken} + environment.toStringList();
+    const Result<Access> access =
+        SharedAnswers::signIn(who.join(u'\n'), stop, [&](const std::stop_token &token) { return accessOf(runtime, environment, retries, token); });
     if (!access)
         return std::unexpected(access.error());
     if (access->keys.isEmpty())

@@ -5,6 +5,7 @@
 #include "core/live/nextpage.h"
 #include "workers/cloud/requests.h"
 #include "workers/cloud/say.h"
+#include "workers/cloud/sharedanswers.h"
 
 #include <QUrl>
 
@@ -37,6 +38,12 @@ Result<QList<T>> pages(const AwsClient &client, live::AwsRequest request, Result
 }
 
 } // namespace
+
+bool AwsClient::pause(std::chrono::milliseconds time) const
+{
+    SharedAnswers::forget(); // whoever waits expects another answer
+    return waitFor(time, m_stop);
+}
 
 Result<QByteArray> AwsClient::call(const live::AwsCall &call) const
 {

@@ -23,7 +23,7 @@ public:
         return copy;
     }
     /// Returns false if the client was stopped before the time had passed.
-    bool pause(std::chrono::milliseconds time) const { return waitFor(time, m_stop); }
+    bool pause(std::chrono::milliseconds time) const;
 
     /// The body of a successful response. Errors: those of AwsConnection::send and errorIn, and "aws.answer" if
     /// the response is only the first page of a list. requests.h reads lists.

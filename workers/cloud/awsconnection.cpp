@@ -7,6 +7,7 @@
 #include "core/live/refusals.h"
 #include "core/live/signature.h"
 #include "workers/cloud/say.h"
+#include "workers/cloud/sharedanswers.h"
 #include "workers/logging/diagnosticlog.h"
 
 #include <QIODevice>
@@ -190,8 +191,20 @@ Result<net::Response> AwsConnection::sendOnce(const live::AwsCall &call, const l
 Result<net::Response> AwsConnection::send(const live::AwsCall &call, const std::stop_token &stop,
                                           QIODevice *sink) const
 {
+    const Result<live::AwsKeys> keys = currentKeys(false, stop);
+    const auto ask = [&](const std::stop_token &token) { return sendWithRetries(call, keys, token, sink); };
+    if (sink || !keys)
+        return ask(stop);
+    const QStringList sender{keys->id, m_region, configuredEndpoint(call.service, m_environment)};
+    return SharedAnswers::respond(sender.join(u' '), call, stop, ask, [](const net::Response &response) {
+        return classify(response) == Failure::None;
+    });
+}
+
+Result<net::Response> AwsConnection::sendWithRetries(const live::AwsCall &call, Result<live::AwsKeys> keys,
+                                                     const std::stop_token &stop, QIODevice *sink) const
+{
     std::chrono::milliseconds pause = m_retries.pause;
-    Result<live::AwsKeys> keys = currentKeys(false, stop);
     bool isRenewed = false;
     for (int attempt = 1; keys;) {
         Result<net::Response> response = sendOnce(call, *keys, stop, sink);

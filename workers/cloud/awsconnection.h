@@ -58,6 +58,8 @@ public:
 private:
     struct SharedKeys;
 
+    Result<net::Response> sendWithRetries(const live::AwsCall &call, Result<live::AwsKeys> keys,
+                                          const std::stop_token &stop, QIODevice *sink) const;
     Result<net::Response> sendOnce(const live::AwsCall &call, const live::AwsKeys &keys,
                                    const std::stop_token &stop, QIODevice *sink) const;
     Result<live::AwsKeys> currentKeys(bool mustRenew, const std::stop_token &stop) const;
