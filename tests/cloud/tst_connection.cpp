@@ -63,6 +63,7 @@ private Q_SLOTS:
     void anAnswerIsSharedOnlyWhileItCanBeTrusted()
     {
         const test::StandIn service(inTurn({{503, "busy"}, {200, "<R/>"}}));
+        m_expires = QDateTime::currentSecsSinceEpoch() + 5; // so that each request has other keys
         const cloud::AwsClient client = clientOf(service, u"1"_s);
         const auto sendsAgain = [&](const cloud::AwsClient &sender) {
             const int before = service.count("DescribeVpcs");

@@ -74,6 +74,7 @@ struct AwsConnection::SharedKeys
     std::mutex mutex;
     live::AwsKeys current;
     KeySource renew;
+    QString firstId; ///< identifies the sign-in, also after a renewal
 };
 
 QString configuredEndpoint(const QString &service, const QProcessEnvironment &environment)
@@ -120,6 +121,7 @@ AwsConnection::AwsConnection(Access access, QString region, RetryPolicy retries)
     : m_keys(std::make_shared<SharedKeys>()), m_environment(std::move(access.environment)),
       m_region(std::move(region)), m_retries(retries)
 {
+    m_keys->firstId = access.keys.id;
     m_keys->current = std::move(access.keys);
     m_keys->renew = std::move(access.renew);
     if (const int attempts = m_environment.value(u"AWS_MAX_ATTEMPTS"_s).toInt(); attempts > 0)
@@ -191,11 +193,12 @@ Result<net::Response> AwsConnection::sendOnce(const live::AwsCall &call, const l
 Result<net::Response> AwsConnection::send(const live::AwsCall &call, const std::stop_token &stop,
                                           QIODevice *sink) const
 {
-    const Result<live::AwsKeys> keys = currentKeys(false, stop);
-    const auto ask = [&](const std::stop_token &token) { return sendWithRetries(call, keys, token, sink); };
-    if (sink || !keys)
+    const auto ask = [&](const std::stop_token &token) {
+        return sendWithRetries(call, currentKeys(false, token), token, sink);
+    };
+    if (sink)
         return ask(stop);
-    const QStringList sender{keys->id, m_region, configuredEndpoint(call.service, m_environment)};
+    const QStringList sender{m_keys->firstId, m_region, configuredEndpoint(call.service, m_environment)};
     return SharedAnswers::respond(sender.join(u' '), call, stop, ask, [](const net::Response &response) {
         return classify(response) == Failure::None;
     });
