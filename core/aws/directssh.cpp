@@ -56,6 +56,14 @@ QString SshEndpoint::whyIncomplete(const QString &instance)
         .arg(instance);
 }
 
+QString SshEndpoint::whyLost() const
+{
+    return QCoreApplication::translate("csis::aws",
+                                       "Instance %1 no longer has the address %2, because that was released "
+                                       "or moved in AWS. Apply to give it an address again.")
+        .arg(instance, address);
+}
+
 QList<SshEndpoint> SshEndpoint::all(const meta::MetaState &meta)
 {
     const meta::Resources resources(meta);

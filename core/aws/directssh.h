@@ -39,6 +39,8 @@ struct SshEndpoint
     static QList<SshEndpoint> all(const meta::MetaState &meta);
     bool isComplete() const { return !address.isEmpty() && (isSimulated || !hostKey.isEmpty()); }
     static QString whyIncomplete(const QString &instance);
+    /// For an instance that no longer has its address in AWS.
+    QString whyLost() const;
     QString knownHostsLine() const { return address + u' ' + hostKey; }
 };
 

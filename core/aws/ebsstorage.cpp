@@ -27,8 +27,6 @@ public:
     {
         return storage.backup || !part.startsWith("aws_dlm_lifecycle_policy."_L1);
     }
-
-    QString uncompared() const override { return u"the attachments and backup policies of volumes"_s; }
 };
 
 } // namespace

@@ -41,11 +41,6 @@ public:
         return storage.publicRead || !part.endsWith(".public_read[0]"_L1);
     }
 
-    QString uncompared() const override
-    {
-        return u"the access points, mount targets, throughput mode and policies of file systems"_s;
-    }
-
 private:
     static QString accessPointOf(const QString &group)
     {

@@ -34,11 +34,6 @@ public:
     {
         return part.startsWith("aws_s3_object."_L1) ? QString() : bucketOf(root, storage);
     }
-
-    QString uncompared() const override
-    {
-        return u"the policies, object ownership, prefixes and lifecycle rules of buckets"_s;
-    }
 };
 
 } // namespace

@@ -48,9 +48,6 @@ public:
     {
         return storage.recorded.parts.value(part);
     }
-
-    /// What the module manages and the drift check does not compare.
-    virtual QString uncompared() const = 0;
 };
 
 const StorageType &ebsStorageType();

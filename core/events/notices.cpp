@@ -59,7 +59,7 @@ constexpr auto noticeRows = [] {
         {.kind = BackupsExpireEarlier, .id = "backup.expires-earlier", .meaning = Nothing},
         {.kind = ForeignTags, .id = "tags.foreign", .meaning = Nothing},
         {.kind = RootTagsLost, .id = "tags.lost", .meaning = NotDone},
-
+        {.kind = AddressChanges, .id = "address.changes", .meaning = Nothing},
         {.kind = UnencryptedRoot, .id = "instance.unencrypted", .meaning = Nothing},
         {.kind = HeldBack, .id = "root.held-back", .meaning = NotDone, .isResult = true},
         {.kind = PendingInside, .id = "instance.pending", .meaning = Nothing},

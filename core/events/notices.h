@@ -40,7 +40,7 @@ enum class Notice {
     BackupsExpireEarlier,
     ForeignTags,
     RootTagsLost,
-
+    AddressChanges,
     UnencryptedRoot,
     HeldBack,
     PendingInside,

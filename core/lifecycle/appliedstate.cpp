@@ -4,6 +4,7 @@
 
 #include "core/base/text.h"
 #include "core/base/tofustate.h"
+#include "core/deployed/resourcekind.h"
 #include "core/gate/storedvalue.h"
 #include "core/hcl/body.h"
 
@@ -34,12 +35,12 @@ QString importId(const QString &type, const QJsonValue &attributes)
 }
 
 // A refresh turns attributes that are not set into empty ones.
-QByteArray attributesOf(const StateResource &resource, const StateInstance &instance)
+QByteArray attributesOf(const StateResource &resource, const StateInstance &instance, const QStringList &ignored)
 {
     static const QJsonArray unset{QJsonValue(), QString(), QJsonArray(), QJsonObject()};
     QJsonObject attributes = instance.attributes;
     for (const QString &key : attributes.keys()) {
-        if (unset.contains(attributes.value(key)))
+        if (unset.contains(attributes.value(key)) || ignored.contains(key))
             attributes.remove(key);
     }
     return addressInModule(resource, instance.index).toUtf8() + QJsonDocument(attributes).toJson(QJsonDocument::Compact);
@@ -55,15 +56,16 @@ QJsonArray withoutNewLocation(QJsonArray resources)
     return resources;
 }
 
-QMap<QString, QString> digestsOf(const QList<StateResource> &resources)
+QMap<QString, QString> digestsOf(const QList<StateResource> &resources, bool withRefreshed)
 {
     QMap<QString, QByteArrayList> parts;
     for (const StateResource &resource : resources) {
         if (!resource.isManaged || resource.name == gate::sharedRecordsName || resource.name == gate::newLocationName)
             continue;
         const QString module = moduleCallOf(resource.module);
+        const deployed::ResourceKind *kind = withRefreshed ? nullptr : deployed::ResourceKind::of(resource.type);
         for (const StateInstance &instance : resource.instances)
-            parts[module.isEmpty() ? addressInModule(resource, {}) : module].append(attributesOf(resource, instance));
+            parts[module.isEmpty() ? addressInModule(resource, {}) : module].append(attributesOf(resource, instance, kind ? kind->refreshed : QStringList()));
     }
     QMap<QString, QString> digests;
     for (const auto &[address, texts] : parts.asKeyValueRange()) {
@@ -85,7 +87,8 @@ Result<RootState> readRootState(const QByteArray &json)
     state.serial = read->serial;
     state.empty = read->resources.isEmpty() && read->outputs.isEmpty();
     state.outputs = read->outputs.keys();
-    state.digests = digestsOf(read->resources);
+    state.digests = digestsOf(read->resources, true);
+    state.appliedDigests = digestsOf(read->resources, false);
     if (!state.empty)
         state.content = sha256Hex(QJsonDocument(QJsonArray{withoutNewLocation(read->json["resources"_L1].toArray()), read->outputs}).toJson(QJsonDocument::Compact));
     for (const StateResource &resource : read->resources) {
@@ -100,7 +103,7 @@ Result<RootState> readRootState(const QByteArray &json)
             else if (one.deposed.isEmpty())
                 current.insert(address, one.attributes);
         }
-        if (resource.instances.isEmpty() || resource.module.isEmpty())
+        if (resource.instances.isEmpty())
             continue;
         StateMachine &machine = state.modules[moduleCallOf(resource.module)];
         machine.state.resources.insert(current);

@@ -26,10 +26,11 @@ struct RootState {
     int addresses = 0;                    ///< managed resource instances
     bool empty = true;                    ///< neither resources nor outputs
     QString content;                      ///< digest of resources and outputs; empty when there are none
-    QMap<QString, StateMachine> modules;  ///< of each module call that has something: "module.instance_web"
+    QMap<QString, StateMachine> modules;  ///< of each module call that has something: "module.instance_web", or "" for the rest
     QStringList outputs{};                ///< their names
     QStringList tainted{};                ///< addresses of resources whose creation failed
     QMap<QString, QString> digests{};     ///< of the attributes of each module call and of each resource outside of one
+    QMap<QString, QString> appliedDigests{}; ///< the same without what a mere refresh changes
 };
 
 /// Reads what `state pull` prints (format 4). An empty document is a state without anything, lineage empty.

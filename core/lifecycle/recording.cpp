@@ -8,7 +8,9 @@
 #include "core/aws/storageviews.h"
 #include "core/aws/unfinishedwork.h"
 #include "core/aws/volumemoves.h"
+#include "core/deployed/appliedresource.h"
 #include "core/identity/serverregistry.h"
+#include "core/lifecycle/appliedsettings.h"
 #include "core/lifecycle/emit.h"
 #include "core/gate/projectedstate.h"
 #include "core/lifecycle/resourcerecording.h"
@@ -307,6 +309,17 @@ private:
     QStringList m_notes;
 };
 
+// The state of an unfinished apply has values that it read from AWS and did not get to correct.
+std::optional<deployed::AppliedResources> appliedResources(const config::Configuration &whole, const Root &root, const AppliedRun &run)
+{
+    if (run.partial || (root.lifecycle != lifecycleName(Lifecycle::Storage) && root.lifecycle != lifecycleName(Lifecycle::InstanceImage)))
+        return std::nullopt;
+    QMap<QString, deployed::AppliedResources::Attributes> modules;
+    for (const auto &[address, module] : run.state->modules.asKeyValueRange())
+        modules.insert(address, module.state.resources);
+    return deployed::AppliedResources::from(modules, whole, [&](const QString &text) { return isPublicValue(whole, text); });
+}
+
 void recordState(const config::Configuration &whole, const meta::MetaState &meta, const Root &root, const AppliedRun &run,
                  RecordFiles &files)
 {
@@ -350,9 +363,13 @@ void recordState(const config::Configuration &whole, const meta::MetaState &meta
         now.uuid = configuration.settings.uuid;
     now.hasLostState &= run.partial;
     now.isShutDown = run.isShutdown || (run.partial && before.isShutDown);
+    const std::optional<deployed::AppliedResources> resources = appliedResources(whole, root, run);
+    resources ? resources->storeIn(now) : deployed::AppliedResources::removeFrom(now);
     if (now == before)
         return; // nothing new: the run that left it so stays named
     now.run = run.occasion.run;
+    if (resources)
+        resources->storeIn(now);
     roots.insert(root.name, now);
     files.insert(QString(meta::file::applied), meta::encodeApplied(roots, meta.files.value(QString(meta::file::applied))));
 }

@@ -24,6 +24,7 @@ using yaml::Record;
 constexpr int sharedFormat = 1;
 
 constexpr std::array changeTexts{std::pair{"digest"_L1, &SharedRecords::Change::digest},
+                                 std::pair{"applied_digest"_L1, &SharedRecords::Change::appliedDigest},
                                  std::pair{"name"_L1, &SharedRecords::Change::name},
                                  std::pair{"what"_L1, &SharedRecords::Change::what},
                                  std::pair{"from"_L1, &SharedRecords::Change::from},
@@ -328,8 +329,17 @@ std::optional<SharedRecords> nextRevision(const config::Configuration &configura
         change.since = isNew ? next.revision : earlier.since;
         change.reusedAt = isNew ? earlier.at : earlier.reusedAt;
         change.digest = stored.state ? stored.state->digests.value(address) : earlier.digest;
+        change.appliedDigest =
+            stored.state ? stored.state->appliedDigests.value(address) : earlier.appliedDigest;
         if (change.what.isEmpty() && change.digest == earlier.digest)
             continue;
+        // Nobody has changed what was only refreshed.
+        if (change.what.isEmpty() && !earlier.appliedDigest.isEmpty() &&
+            change.appliedDigest == earlier.appliedDigest) {
+            next.changes[address].digest = change.digest;
+            isDifferent = true;
+            continue;
+        }
         if (change.what.isEmpty() || !stored.records)
             change.what = stored.records ? u"changed"_s : u"applied"_s;
         change.revision = next.revision;

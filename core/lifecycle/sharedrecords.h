@@ -28,8 +28,9 @@ struct SharedRecords
         QString from; ///< the name before a rename
         QString at;
         QString who;
-        qint64 since = 0; ///< the revision at which the name got its current resource
-        QString reusedAt; ///< the last change to an earlier resource of that name, if there was one
+        qint64 since = 0;      ///< the revision at which the name got its current resource
+        QString reusedAt;      ///< the last change to an earlier resource of that name, if there was one
+        QString appliedDigest; ///< see RootState
     };
 
     qint64 revision = 0;

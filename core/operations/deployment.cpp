@@ -45,6 +45,7 @@ QJsonObject encodeInstance(const InstanceStatus &one)
                        {u"state"_s, one.state},
                        {u"id"_s, one.id},
                        {u"hostname"_s, one.hostname},
+                       {u"address"_s, one.address},
                        {u"pending"_s, QJsonArray::fromStringList(one.pending)},
                        {u"report"_s, one.report.toJson()}};
     if (!one.machineType.isEmpty())
@@ -57,13 +58,6 @@ QJsonObject encodeInstance(const InstanceStatus &one)
         object.insert("logins"_L1, QJsonArray::fromStringList(*one.logins));
     if (!one.loginsProblem.isEmpty())
         object.insert("logins_problem"_L1, one.loginsProblem);
-    return object;
-}
-
-QJsonObject encodeInstanceWithAddress(const InstanceStatus &one)
-{
-    QJsonObject object = encodeInstance(one);
-    object.insert("address"_L1, one.address);
     return object;
 }
 
@@ -151,42 +145,23 @@ QJsonObject encodeResized(const ResizedItem &one)
     return one.toJson();
 }
 
-// What both forms of `status` have only if it applies.
-template<typename Status> QJsonObject withExceptions(QJsonObject object, const Status &status)
+QJsonObject encodeDrift(const Drift &one)
 {
-    if (!status.age.isEmpty())
-        object.insert("age"_L1, status.age);
-    if (!status.resized.isEmpty())
-        object.insert("resized"_L1, arrayOf(status.resized, encodeResized));
-    if (status.isShutDown)
-        object.insert("shut_down"_L1, true);
-    if (status.needsSignIn)
-        object.insert("needs_sign_in"_L1, true);
-    return object;
+    return one.toJson();
 }
 
 } // namespace
 
-QJsonObject toJson(const StatusReport &report)
-{
-    return withExceptions({{u"instances"_s, arrayOf(report.instances, encodeInstance)},
-                           {u"changes"_s, events::toJson(report.changes)},
-                           {u"unrecorded"_s, arrayOf(report.unrecorded, encodeUnrecorded)},
-                           {u"applied_elsewhere"_s, QJsonArray::fromStringList(report.appliedElsewhere)},
-                           {u"warnings"_s, QJsonArray::fromStringList(report.warnings)},
-                           {u"problems"_s, QJsonArray::fromStringList(report.problems)}},
-                          report);
-}
-
 QJsonObject toJson(const DeploymentStatus &status)
 {
-    QJsonObject object{{u"instances"_s, arrayOf(status.instances, encodeInstanceWithAddress)},
+    QJsonObject object{{u"instances"_s, arrayOf(status.instances, encodeInstance)},
                        {u"storages"_s, arrayOf(status.storages, encodeStorage)},
                        {u"changes"_s, events::toJson(status.changes)},
                        {u"unrecorded"_s, arrayOf(status.unrecorded, encodeUnrecorded)},
                        {u"applied_elsewhere"_s, QJsonArray::fromStringList(status.appliedElsewhere)},
                        {u"problems"_s, QJsonArray::fromStringList(status.problems)},
                        {u"warnings"_s, QJsonArray::fromStringList(status.warnings)},
+                       {u"drift"_s, arrayOf(status.drift, encodeDrift)},
                        {u"read"_s, encodeTime(status.read)}};
     QJsonObject roles;
     for (const auto &[arn, addresses] : status.roles.asKeyValueRange())
@@ -197,7 +172,15 @@ QJsonObject toJson(const DeploymentStatus &status)
         object.insert("stalled_work"_L1, QJsonArray::fromStringList(status.stalledWork));
     if (status.billed)
         object.insert("billed"_L1, arrayOf(*status.billed, encodeBilled));
-    return withExceptions(object, status);
+    if (!status.age.isEmpty())
+        object.insert("age"_L1, status.age);
+    if (!status.resized.isEmpty())
+        object.insert("resized"_L1, arrayOf(status.resized, encodeResized));
+    if (status.isShutDown)
+        object.insert("shut_down"_L1, true);
+    if (status.needsSignIn)
+        object.insert("needs_sign_in"_L1, true);
+    return object;
 }
 
 Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
@@ -217,6 +200,7 @@ Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json)
                                 : std::nullopt};
     status.age = object["age"_L1].toString();
     status.resized = listOf(object["resized"_L1], ResizedItem::fromJson);
+    status.drift = listOf(object["drift"_L1], Drift::fromJson);
     status.isShutDown = object["shut_down"_L1].toBool();
     status.unrecorded = listOf(object["unrecorded"_L1], decodeUnrecorded);
     status.needsSignIn = object["needs_sign_in"_L1].toBool();

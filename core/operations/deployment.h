@@ -5,6 +5,7 @@
 #include "core/base/result.h"
 #include "core/events/forecast.h"
 #include "core/meta/instancereport.h"
+#include "core/operations/drift.h"
 #include "core/operations/resizeditem.h"
 #include "core/operations/stopreason.h"
 
@@ -58,7 +59,7 @@ struct StorageStatus
 struct BilledResource
 {
     QString id;
-    QString kind;    ///< "snapshot", "image", "endpoint", "instance", "volume", "file-system" or "bucket"
+    QString kind;    ///< deployed::ResourceKind::billedAs, or "bucket"
     QString name;    ///< its Name tag
     QString storage; ///< the one that a snapshot was taken of
     QDateTime created;
@@ -68,34 +69,18 @@ struct BilledResource
     bool operator==(const BilledResource &) const = default;
 };
 
-/// An instance or a volume that has the project's tag, and no record.
+/// A resource that has the project's tag, and no record.
 struct UnrecordedResource
 {
     QString id;
-    QString kind; ///< "instance" or "volume"
+    QString kind; ///< "instance", "volume" or "address"
     QString name; ///< its Name tag
     QString text; ///< the same in sentences, with the next step
 
     bool operator==(const UnrecordedResource &) const = default;
 };
 
-/// The result of plain `status`.
-struct StatusReport
-{
-    QList<InstanceStatus> instances;
-    QStringList problems; ///< why an instance is missing or unknown
-    events::Remaining changes = {};
-    QList<UnrecordedResource> unrecorded = {};
-    QStringList appliedElsewhere = {}; ///< what other checkouts applied, and this one's meta-state lacks
-    QStringList warnings = {};
-    QList<ResizedItem> resized = {};
-    bool isShutDown = false;
-    QString age = {}; ///< see DeploymentStatus
-    bool needsSignIn = false;
-    cost::Reported::Settings inAws = {}; ///< of the instances and volumes; not in JSON
-};
-
-/// The result of `status --all`: what is deployed, as AWS and the backends report it.
+/// The result of `status`: what is deployed, as AWS and the backends report it.
 struct DeploymentStatus
 {
     QList<InstanceStatus> instances;
@@ -113,14 +98,15 @@ struct DeploymentStatus
     QList<UnrecordedResource> unrecorded = {};
     QString age = {}; ///< if a backend could not be read, a sentence on how old the knowledge is
     QList<ResizedItem> resized = {};
-    bool isShutDown = false;      ///< by `destroy`
-    bool needsSignIn = false;     ///< one of the problems is a missing or expired sign-in
-    QStringList stalledWork = {}; ///< why AWS does not run a backup or a schedule, without the fix
+    bool isShutDown = false;             ///< by `destroy`
+    bool needsSignIn = false;            ///< one of the problems is a missing or expired sign-in
+    QStringList stalledWork = {};        ///< why AWS does not run a backup or a schedule, without the fix
+    QList<Drift> drift = {};             ///< the resources that are not as they were applied
+    cost::Reported::Settings inAws = {}; ///< of the instances and volumes; not in JSON
 
     bool operator==(const DeploymentStatus &) const = default;
 };
 
-QJsonObject toJson(const StatusReport &report);
 QJsonObject toJson(const DeploymentStatus &status);
 /// Reads the output of `status --all --json`. Error: "status.unreadable".
 Result<DeploymentStatus> deploymentStatusFromJson(const QByteArray &json);

@@ -4,9 +4,10 @@
 
 #include "core/aws/addresses.h"
 #include "core/aws/instanceviews.h"
-#include "core/aws/storagetype.h"
+#include "core/aws/unfinishedwork.h"
 #include "core/base/placeholders.h"
 #include "core/meta/resources.h"
+#include "core/operations/partdrift.h"
 #include "core/operations/say.h"
 #include "core/operations/settingsdrift.h"
 #include "core/operations/verification.h"
@@ -36,14 +37,6 @@ QJsonObject tagsObject(const live::AwsTags &tags)
     return object;
 }
 
-QJsonObject driftObject(const Drift &one)
-{
-    QJsonObject object{{u"kind"_s, one.kind}, {u"name"_s, one.name}, {u"drift"_s, one.drift}, {u"detail"_s, one.detail}, {u"hard"_s, one.hard}};
-    if (!one.snapshot.isEmpty())
-        object.insert(u"snapshot"_s, one.snapshot);
-    return object;
-}
-
 /// One comparison, a kind of record after the other.
 class Comparison
 {
@@ -62,6 +55,7 @@ public:
             storages();
             instances();
             untracked();
+            parts();
             m_report.notCompared.removeDuplicates();
         }
         return std::move(m_report);
@@ -208,10 +202,8 @@ private:
             add(u"storage"_s, name, foreign, detail);
             return;
         }
-        if (record->state == "active"_L1) {
+        if (record->state == "active"_L1)
             compareSettings({aws::storagesKind, name}, ownerOf(name), found.settings, found.tags);
-            m_report.notCompared.append(aws::StorageType::of(typeOf(name)).uncompared());
-        }
         if (record->state == "destroyed"_L1) {
             add(u"storage"_s, name, stale, u"recorded destroyed but %1 still exists"_s.arg(found.id));
         } else if (record->state == "active"_L1 && !sound.contains(found.state)) {
@@ -228,8 +220,11 @@ private:
         if (!runtime)
             return;
         const SettingsDrift found = compareWithApplied(meta::Resources(m_meta).find(item.kind, item.name), *builder, *runtime, settings, tags);
-        for (const QString &difference : found.differences)
-            add(item.kind.chopped(1), item.name, changed, difference);
+        const QString resource = aws::moduleAddress(item) + u'.' + (item.kind == aws::storagesKind ? aws::dataAddress(typeOf(item.name)) : u"aws_instance.this"_s);
+        for (const deployed::Difference &one : found.differences)
+            m_report.drift.append({item.kind.chopped(1), item.name, changed, one.sentence, false, {}, resource, one.key});
+        if (found.skipped.isEmpty())
+            m_compared.insert(item);
         if (!found.differences.isEmpty())
             m_report.valuesInAws.insert(item, found.actual);
         if (!found.skipped.isEmpty())
@@ -252,7 +247,20 @@ private:
             if (std::ranges::contains(m_reality.untracked.value_or(QList<Untracked>()), one.id, &Untracked::id))
                 continue;
             add(one.item.kind.chopped(1), one.item.name.isEmpty() ? one.id : one.item.name, foreign, describeUnrecorded(m_configuration, one));
-            m_report.unrecorded.append(m_report.drift.last().detail);
+            if (!one.isAddress()) // a run deals with that by itself
+                m_report.unrecorded.append(m_report.drift.last().detail);
+        }
+    }
+
+    void parts()
+    {
+        QSet<model::ItemRef> same = m_compared;
+        for (const Drift &one : std::as_const(m_report.drift))
+            same.remove({one.kind + u's', one.name});
+        for (const RootParts &root : m_reality.roots) {
+            if (addPartDrift(m_report, root)
+                && std::ranges::all_of(root.parts, [&](const Part &part) { return part.item.kind.isEmpty() || same.contains(part.item); }))
+                m_report.verifiedRoots.insert(root.root);
         }
     }
 
@@ -305,7 +313,6 @@ private:
         }
         if (instance)
             compareSettings(instance->ref(), instance->type, machine.settings, machine.tags);
-        m_report.notCompared.append(u"the security groups, profiles, metadata options, root volumes, schedules and account lists of instances"_s);
         const QString pin = m_meta.pins.instances.value(name);
         if (pin.isEmpty() || pin == machine.image)
             return;
@@ -330,9 +337,26 @@ private:
     const meta::MetaState &m_meta;
     const Reality &m_reality;
     StateReport m_report;
+    QSet<model::ItemRef> m_compared; ///< in all of their settings and tags
 };
 
 } // namespace
+
+QJsonObject Drift::toJson() const
+{
+    QJsonObject object{{u"kind"_s, kind}, {u"name"_s, name}, {u"drift"_s, drift}, {u"detail"_s, detail}, {u"hard"_s, hard}};
+    for (const auto &[key, text] : {std::pair(u"snapshot"_s, snapshot), {u"resource"_s, resource}, {u"setting"_s, setting}}) {
+        if (!text.isEmpty())
+            object.insert(key, text);
+    }
+    return object;
+}
+
+Drift Drift::fromJson(const QJsonValue &json)
+{
+    const auto text = [&](QStringView key) { return json[key].toString(); };
+    return {text(u"kind"), text(u"name"), text(u"drift"), text(u"detail"), json[u"hard"].toBool(), text(u"snapshot"), text(u"resource"), text(u"setting")};
+}
 
 bool StateReport::isHard() const
 {
@@ -361,7 +385,7 @@ QByteArray StateReport::encode() const
 {
     QJsonArray list;
     for (const Drift &one : drift)
-        list.append(driftObject(one));
+        list.append(one.toJson());
     QJsonObject summary;
     for (const QString &one : classes)
         summary.insert(one, count(one));
@@ -389,8 +413,7 @@ QByteArray withRecordsOf(const StateReport &now, const QByteArray &older)
     StateReport merged = now;
     merged.reality = before[u"reality"_s].toObject();
     for (const QJsonValue &value : before[u"drift"_s].toArray()) {
-        const Drift one{value[u"kind"_s].toString(), value[u"name"_s].toString(), value[u"drift"_s].toString(), value[u"detail"_s].toString(),
-                        value[u"hard"_s].toBool(), value[u"snapshot"_s].toString()};
+        const Drift one = Drift::fromJson(value);
         // Pins, and how they stand to the builds, are judged by the records alone.
         if (one.kind != "pin"_L1 && !(one.kind == "image"_L1 && one.drift == stale))
             merged.drift.append(one);

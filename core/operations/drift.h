@@ -7,18 +7,23 @@
 #include "core/operations/settingsdrift.h"
 
 #include <QJsonObject>
+#include <QSet>
 
 namespace csis::operations {
 
 /// One difference between the records and what is there.
 struct Drift {
-    QString kind;  ///< "pin", "image", "storage", "instance", "account"
+    QString kind;  ///< "pin", "image", "storage", "instance", "builder", "account"
     QString name;
     QString drift; ///< "missing", "foreign", "changed", "stale"
     QString detail;
     bool hard = false; ///< no run goes on with it
     QString snapshot = {}; ///< the newest one of a missing volume
+    QString resource = {}; ///< the address of what is not as it was applied
+    QString setting = {};  ///< the key of the value that differs, unless that resource is gone
 
+    QJsonObject toJson() const;
+    static Drift fromJson(const QJsonValue &json);
     friend bool operator==(const Drift &, const Drift &) = default;
 };
 
@@ -34,6 +39,8 @@ struct StateReport {
     QStringList unrecorded = {}; ///< the details of the resources that no entry and no record has
     bool hasNoAnswer = false; ///< every request failed
     QList<Untracked> unrecordedResources = {}; ///< whether or not an entry has their name
+    QSet<QString> verifiedRoots = {}; ///< all of their resources were read, and are as the last apply left them
+    QStringList rootsWithoutValues = {}; ///< their last apply did not record what to compare their parts with
 
     bool isHard() const;
     /// True when something is missing, foreign or changed, or could not be asked.

@@ -13,6 +13,8 @@ QString DriftText::sentence(const Drift &drift)
 {
     if (drift.kind == "account"_L1)
         return tr("Drift of the account: %1").arg(drift.detail);
+    if (drift.kind == "builder"_L1)
+        return tr("Drift of what the instances share: %1").arg(drift.detail);
     const QString advice = rules::missingItemMessage({drift.kind + u's', drift.name}, drift.snapshot);
     if (advice.isEmpty() || drift.drift != "missing"_L1)
         return tr("Drift of %1 %2: %3").arg(drift.kind, drift.name, drift.detail);
@@ -35,6 +37,21 @@ QStringList DriftText::duringRun(const StateReport &report)
     return lines;
 }
 
+QStringList DriftText::inStatus(const DeploymentStatus &status)
+{
+    QStringList lines;
+    for (const ResizedItem &one : status.resized)
+        lines.append(one.text());
+    for (const Drift &drift : status.drift) {
+        if (std::ranges::none_of(status.resized, [&](const ResizedItem &one) {
+                return one.item == model::ItemRef{drift.kind + u's', drift.name} &&
+                       one.key() == drift.setting;
+            }))
+            lines.append(sentence(drift));
+    }
+    return lines;
+}
+
 QStringList DriftText::whole(const StateReport &report, bool hasNotes)
 {
     QStringList lines = duringRun(report) + report.unrecorded;
@@ -43,14 +60,14 @@ QStringList DriftText::whole(const StateReport &report, bool hasNotes)
             lines.append(sentence(drift));
     }
     if (lines.isEmpty())
-        lines.append(tr("The check found no drift."));
-    if (!hasNotes)
-        return {withoutCodeMarks(lines.join(u'\n')), tr("Only a review compares the rest, such as security "
-                                                        "groups, schedules, policies and encrypted values.")};
-    for (const QString &note : report.notes)
+        lines.append(report.notCompared.isEmpty() ? tr("The check found no drift.")
+                                                  : tr("The check found no drift in what it could compare."));
+    for (const QString &note : hasNotes ? report.notes : QStringList())
         lines.append(tr("Note: %1").arg(note));
     if (!report.notCompared.isEmpty())
-        lines.append(tr("Only a plan compares %1.").arg(report.notCompared.join(u"; "_s)));
+        lines.append(tr("Not checked: %1.").arg(report.notCompared.join(u"; "_s)));
+    if (!hasNotes)
+        return {withoutCodeMarks(lines.join(u'\n'))};
     return lines;
 }
 

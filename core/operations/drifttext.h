@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/operations/drift.h"
+#include "core/operations/deployment.h"
 
 #include <QCoreApplication>
 
@@ -17,9 +17,9 @@ public:
     static QStringList whole(const StateReport &report, bool hasNotes = true);
     /// Leaves out what stops the run, because its validation reports that.
     static QStringList duringRun(const StateReport &report);
-
-private:
     static QString sentence(const Drift &drift);
+    /// What `status` and `cost` print about the resources that are not as they were applied.
+    static QStringList inStatus(const DeploymentStatus &status);
 };
 
 } // namespace csis::operations

@@ -3,6 +3,7 @@
 #include "core/operations/planchecks.h"
 
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/policytag.h"
 #include "core/aws/pythonmodules.h"
 #include "core/aws/removalrecords.h"
@@ -10,6 +11,7 @@
 #include "core/aws/volumemoves.h"
 #include "core/base/remedies.h"
 #include "core/base/text.h"
+#include "core/deployed/resourcekind.h"
 #include "core/events/notices.h"
 #include "core/gate/datalesstypes.h"
 #include "core/lifecycle/revocations.h"
@@ -23,11 +25,7 @@ using namespace Qt::StringLiterals;
 namespace csis::operations {
 namespace {
 
-bool isMainResource(const QString &type)
-{
-    return type == "aws_ebs_volume"_L1 || type == "aws_efs_file_system"_L1 || type == "aws_s3_bucket"_L1 ||
-           type == "aws_instance"_L1;
-}
+using deployed::ResourceKind;
 
 QHash<QString, model::ItemRef> itemsByAddress(const QString &kind, const QStringList &names)
 {
@@ -46,7 +44,7 @@ QList<model::ItemRef> PlanChecks::createdItems() const
     QList<model::ItemRef> created;
     for (const gate::ResourceChange &change : plan.resources) {
         const QString module = moduleCallOf(change.address);
-        if (change.action == gate::PlanAction::Create && isMainResource(change.type) &&
+        if (change.action == gate::PlanAction::Create && ResourceKind::isItem(change.type) &&
             declared.contains(module) && !gate::isAllowed(allowed, change.address, gate::duplicateRule))
             created.append(declared.value(module));
     }
@@ -97,7 +95,7 @@ QList<gate::Block> PlanChecks::otherResourceBlocks(const QList<lifecycle::Remova
     for (const gate::ResourceChange &change : plan.resources) {
         const auto removal = byModule.constFind(moduleCallOf(change.address));
         if (removal == byModule.cend() || !change.isCurrent() || !change.destroys() ||
-            !isMainResource(change.type))
+            !ResourceKind::isItem(change.type))
             continue;
         const QString id = change.priorId();
         const model::ItemRef &item = removal->item;
@@ -162,7 +160,7 @@ QList<gate::Block> PlanChecks::policyTagBlocks() const
             known += policiesIn(change.after);
         QStringList dropped = policiesIn(change.before);
         dropped.removeIf([&](const QString &policy) { return known.contains(policy); });
-        if (dropped.isEmpty() || !isMainResource(change.type) ||
+        if (dropped.isEmpty() || !ResourceKind::isItem(change.type) ||
             gate::isAllowed(allowed, module, gate::overwriteRule))
             continue;
         blocks.append(gate::allowableBlock(
@@ -332,6 +330,54 @@ QList<events::Note> PlanChecks::backupNotes() const
                 {.item = {aws::storagesKind, storage}}));
     }
     return notes;
+}
+
+QList<events::Note> PlanChecks::addressNotes() const
+{
+    const auto declared = itemsByAddress(aws::instancesKind, configuration.names(aws::instancesKind));
+    const meta::Resources resources(meta);
+    QList<events::Note> notes;
+    for (const gate::ResourceChange &change : plan.resources) {
+        const model::ItemRef item = declared.value(moduleCallOf(change.address));
+        if (!change.creates() || !change.address.endsWith(aws::sshAddressPart))
+            continue;
+        if (const auto old = aws::SshEndpoint::recorded(item.name, resources.find(item.kind, item.name));
+            old && !old->address.isEmpty())
+            notes.append(events::makeWarning(
+                events::Notice::AddressChanges,
+                tr("Instance %1 gets a new fixed address, because %2 was released. After the apply, send "
+                   "its users new SSH instructions.")
+                    .arg(item.name, old->address),
+                {.item = item}));
+    }
+    return notes;
+}
+
+QList<gate::Block> PlanChecks::addressBlocks() const
+{
+    const QString rule = u"address-in-use"_s;
+    QSet<QString> own{QString()};
+    for (const gate::ResourceChange &change : plan.resources + plan.drift) {
+        if (change.type == "aws_instance"_L1)
+            own.insert(change.priorId());
+    }
+    QList<gate::Block> blocks;
+    for (const gate::ResourceChange &change : plan.resources) {
+        // A NAT gateway or a load balancer holds an address through its network interface.
+        const QString instance = change.before["instance"_L1].toString();
+        const QString user = instance.isEmpty() ? change.before["network_interface"_L1].toString() : instance;
+        if (change.type != "aws_eip"_L1 || own.contains(user) ||
+            (!change.destroys() && change.after["instance"_L1] == change.before["instance"_L1]))
+            continue;
+        blocks.append(gate::advisedBlock(
+            rule,
+            {tr("The fixed address %1 was moved to %2, which would lose it through this plan. In the EC2 "
+                "console, disassociate the address from %2, and then apply again.")
+                 .arg(change.before["public_ip"_L1].toString(), user),
+             {}},
+            {}, change.address));
+    }
+    return blocks;
 }
 
 QList<gate::Block> PlanChecks::restorationBlocks(const QStringList &restoredUsers) const

@@ -45,6 +45,10 @@ struct PlanChecks
     QStringList unencryptedInstances() const;
     /// What the reviewer should know about the backup policies, which the changes alone do not show.
     QList<events::Note> backupNotes() const;
+    /// Warns of each instance whose users have to learn a new address.
+    QList<events::Note> addressNotes() const;
+    /// Blocks releasing or taking back a fixed address that was moved to something outside the root module.
+    QList<gate::Block> addressBlocks() const;
     /// Blocks giving back access that is gone from a published declaration without a record, as when the run
     /// that revoked it was killed or could not write to the backend.
     QList<gate::Block> restorationBlocks(const QStringList &restoredUsers) const;

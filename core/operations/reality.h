@@ -5,6 +5,7 @@
 #include "core/config/configuration.h"
 #include "core/live/resources.h"
 #include "core/meta/records.h"
+#include "core/operations/parts.h"
 #include "core/operations/untracked.h"
 
 namespace csis::operations {
@@ -39,6 +40,7 @@ struct Reality {
     Result<QList<Untracked>> untracked = {};
     Result<QList<Untracked>> unrecorded = {}; ///< also under names that no entry has
     QMap<QString, QString> newestSnapshots = {}; ///< of the volumes that are missing, by storage
+    QList<RootParts> roots = {};
 };
 
 } // namespace csis::operations

@@ -37,16 +37,17 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
     if (checked.isEmpty() && record.tags.isEmpty())
         return {{}, {u"the settings and tags"_s}};
     SettingsDrift drift;
-    const auto compare = [&](const QString &what, const QString &applied, const QString &actual) {
+    const auto compare = [&](const QString &key, const QString &what, const QString &applied,
+                             const QString &actual) {
         if (applied.isEmpty() || aws::hasEncryptedPart(applied))
             drift.skipped.append(what);
         else if (actual != applied)
             drift.differences.append(
-                DriftText::tr("%1 is '%2' in AWS, but '%3' was applied").arg(what, actual, applied));
+                {key, DriftText::tr("%1 is '%2' in AWS, but '%3' was applied").arg(what, actual, applied)});
         return !drift.skipped.contains(what) && actual != applied;
     };
     for (const auto &[key, applied] : checked.asKeyValueRange()) {
-        if (compare(key, settings.contains(key) ? applied : QString(), settings.value(key)) &&
+        if (compare(key, key, settings.contains(key) ? applied : QString(), settings.value(key)) &&
             key == "machine_type"_L1)
             drift.actual.machineType = settings.value(key);
     }
@@ -58,9 +59,9 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         if (aws::isUnmanagedTag(runtime, key))
             continue;
         if (!tags.contains(key)) {
-            drift.differences.append(DriftText::tr("tag %1 was removed").arg(key));
+            drift.differences.append({u"tags."_s + key, DriftText::tr("tag %1 was removed").arg(key)});
             drift.actual.tags.insert(key, std::nullopt);
-        } else if (compare(u"tag "_s + key, applied, tags.value(key))) {
+        } else if (compare(u"tags."_s + key, u"tag "_s + key, applied, tags.value(key))) {
             drift.actual.tags.insert(key, tags.value(key));
         }
     }
@@ -68,11 +69,11 @@ SettingsDrift compareWithApplied(const meta::ResourceRecord &record, const model
         if (record.tags.contains(key) || aws::isUnmanagedTag(runtime, key))
             continue;
         drift.actual.tags.insert(key, tags.value(key));
-
         drift.differences.append(
-            DriftText::tr(
-                "tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`")
-                .arg(key));
+            {u"tags."_s + key,
+             DriftText::tr(
+                 "tag %1 was added; the next apply removes it unless it is in the runtime's `ignore_tags`")
+                 .arg(key)});
     }
     return drift;
 }

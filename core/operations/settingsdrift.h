@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/live/resources.h"
+#include "core/deployed/appliedresource.h"
 #include "core/meta/resources.h"
 #include "core/model/awsruntime.h"
 
@@ -13,11 +13,12 @@ struct ValuesInAws
 {
     QString machineType;
     QMap<QString, std::optional<QString>> tags;
+    QStringList openedPorts; ///< in the security group that the instances of a root module share
 };
 
 struct SettingsDrift
 {
-    QStringList differences;
+    QList<deployed::Difference> differences;
     QStringList skipped; ///< what was encrypted, unreadable or never recorded
     ValuesInAws actual = {};
 };

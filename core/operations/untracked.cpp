@@ -4,6 +4,7 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
+#include "core/aws/directssh.h"
 #include "core/aws/place.h"
 #include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
@@ -50,6 +51,7 @@ QSet<QString> recordedIds(const meta::MetaState &meta)
             const QString state = meta.storageState.value(name).state;
             if (kind == aws::instancesKind || state == "active"_L1 || state == "retained"_L1)
                 ids.insert(entry[u"id"_s].text());
+            ids.insert(entry[u"parts"_s][aws::sshAddressPart].text());
         }
     }
     for (const QString &name : meta.instanceState.keys())
@@ -123,8 +125,9 @@ Result<QList<Untracked>> findUnrecorded(const config::Configuration &configurati
     QSet<QString> known = recordedIds(meta);
     QList<Untracked> found;
     for (const model::AwsRuntime *runtime : aws::accountRuntimes(configuration)) {
-        for (const auto &[type, kind] :
-             {std::pair(u"instance"_s, aws::instancesKind), {u"ebs"_s, aws::storagesKind}}) {
+        for (const auto &[type, kind] : {std::pair(u"instance"_s, aws::instancesKind),
+                                         {u"ebs"_s, aws::storagesKind},
+                                         {u"address"_s, aws::instancesKind}}) {
             const Result<QList<live::Resource>> resources = list(runtime->name, type);
             if (!resources)
                 return std::unexpected(resources.error());
@@ -134,7 +137,8 @@ Result<QList<Untracked>> findUnrecorded(const config::Configuration &configurati
                 const bool isRootVolume = item.name.isEmpty() && resource.state == "in-use"_L1;
                 if (known.contains(resource.id) || isRootVolume || !resource.tags.contains(aws::projectTag) ||
                     !isOwnResource(configuration, resource) || isRecordedWithoutId(meta, item) ||
-                    awaitsRenameWithoutId(configuration, meta, item))
+                    awaitsRenameWithoutId(configuration, meta, item) ||
+                    (type == "address"_L1 && !resource.tags.contains(aws::sshTag)))
                     continue;
                 known.insert(resource.id);
                 found.append({item, resource.id, runtime->name});
@@ -150,6 +154,10 @@ QString describeUnrecorded(const config::Configuration &configuration, const Unt
     const QString label = resource.item.name.isEmpty()
                               ? resource.id
                               : u"%1 (%2)"_s.arg(resource.id, resource.item.name.simplified());
+    if (resource.isAddress())
+        return tr("The fixed address %1 has this project's tag and is billed, but no apply has recorded it. "
+                  "The next apply takes it over or releases it, unless something else uses it.")
+            .arg(label);
     const QString fact =
         (isInstance
              ? tr("The instance %1 has this project's tag and is billed, but no apply has recorded it.")

@@ -17,9 +17,12 @@ struct Untracked
     model::ItemRef item;
     QString id;
     QString runtime = {}; ///< only findUnrecorded() sets it
+
+    /// Whether it is the fixed address of that instance.
+    bool isAddress() const { return id.startsWith(u"eipalloc-"); }
 };
 
-/// Lists all resources of a type ("ebs", "efs" or "instance") in a runtime's region.
+/// Lists all resources of a type ("ebs", "efs", "instance" or "address") in a runtime's region.
 using ResourceLister =
     std::function<Result<QList<live::Resource>>(const QString &runtime, const QString &type)>;
 
@@ -28,8 +31,8 @@ Result<QList<Untracked>> findUntracked(const config::Configuration &configuratio
                                        const meta::MetaState &meta, const QList<model::ItemRef> &items,
                                        const ResourceLister &list);
 
-/// Finds every instance and volume that has the project's tag and no record, whether or not an entry has its
-/// name. The item is named after its Name tag.
+/// Finds every instance, volume and address that has the project's tag and no record, whether or not an entry
+/// has its name. The item is named after its Name tag.
 Result<QList<Untracked>> findUnrecorded(const config::Configuration &configuration,
                                         const meta::MetaState &meta, const ResourceLister &list);
 

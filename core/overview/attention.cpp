@@ -4,6 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
+#include "core/operations/drifttext.h"
 #include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
 #include "core/pending/runhistory.h"
@@ -311,9 +312,11 @@ private:
 
     void addDrift()
     {
-        if (!m_facts.drift)
-            return;
-        const auto &[time, drift, unavailable, log] = *m_facts.drift;
+        auto [time, drift, unavailable, log] = m_facts.drift.value_or(DriftCheck());
+        for (const operations::Drift &one : m_status.drift) {
+            if (!drift.contains(one))
+                drift.append(one);
+        }
         for (const operations::Drift &one : drift) {
             const model::ItemRef item{one.kind + u's', one.name};
             const bool isListed = std::ranges::any_of(m_found, [&](const Attention &other) {
@@ -329,7 +332,8 @@ private:
                 m_found.append({u"item.drift"_s,
                                 one.hard ? Level::Error : Level::Warning,
                                 item,
-                                tr("%1 differs in AWS: %2").arg(one.name, detail),
+                                one.kind == "builder"_L1 ? operations::DriftText::sentence(one)
+                                                         : tr("%1 differs in AWS: %2").arg(one.name, detail),
                                 {review()},
                                 detail,
                                 log});

@@ -7,6 +7,7 @@
 #include "core/cost/estimate.h"
 #include "core/lifecycle/moves.h"
 #include "core/meta/resources.h"
+#include "core/operations/partdrift.h"
 #include "core/overview/usageestimator.h"
 
 #include <algorithm>
@@ -91,7 +92,8 @@ private:
         row.imageMonths = aws::imageMonths(m_meta, m_meta.launchParams.value(name).build, m_facts.now);
         row.areSettingsKnown = !recorded.value(u"schedule.time_zone"_s).isEmpty();
         row.id = meta::instanceId(m_meta, name);
-        row.ssh = aws::SshEndpoint::recorded(name, record);
+        if (!operations::hasLostAddress(m_facts.status.drift, name))
+            row.ssh = aws::SshEndpoint::recorded(name, record);
         row.formerName = record.movedFrom.value(0);
         row.gibibytes = applied.rootVolumeSize.value_or(0);
         row.isUnfinished = !record.unconfirmed.isEmpty();

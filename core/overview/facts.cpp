@@ -18,8 +18,7 @@ DriftCheck DriftCheck::fromOutput(const QByteArray &json, const QString &errorOu
     if (!report["drift"_L1].isArray())
         check.unavailable.append(report["text"_L1].toString(errorOutput));
     for (const QJsonValue one : report["drift"_L1].toArray())
-        check.drift.append({one["kind"_L1].toString(), one["name"_L1].toString(), one["drift"_L1].toString(),
-                            one["detail"_L1].toString(), one["hard"_L1].toBool()});
+        check.drift.append(operations::Drift::fromJson(one));
     return check;
 }
 

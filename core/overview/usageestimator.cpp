@@ -109,8 +109,8 @@ QString UsageEstimator::Generation::burstableFamily() const
 }
 
 UsageEstimator::UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
-                               cost::PriceBook prices, const operations::StatusReport &status, QDateTime now,
-                               const QStringList &names)
+                               cost::PriceBook prices, const operations::DeploymentStatus &status,
+                               QDateTime now, const QStringList &names)
     : m_configuration(configuration), m_meta(meta), m_prices(std::move(prices)),
       m_instances(status.instances), m_now(std::move(now))
 {

@@ -20,7 +20,7 @@ public:
 
     /// `status` is what EC2 reports now. With `names`, only those items count.
     UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
-                   cost::PriceBook prices, const operations::StatusReport &status, QDateTime now,
+                   cost::PriceBook prices, const operations::DeploymentStatus &status, QDateTime now,
                    const QStringList &names = {});
 
     /// Of the instances, those that they replaced, the volumes that are not mounted, and the other storages.

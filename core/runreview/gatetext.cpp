@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/runreview/gatetext.h"
 
+#include "core/deployed/resourcekind.h"
 #include "core/gate/datalesstypes.h"
 #include "core/pending/changetext.h"
 #include "core/runreview/gatereview.h"
@@ -31,9 +32,7 @@ QString namesWhere(const Review &review, const std::function<bool(const ItemChan
 
 bool holdsData(const gate::Change &change)
 {
-    static const QStringList types{u"aws_ebs_volume"_s, u"aws_efs_file_system"_s, u"aws_s3_bucket"_s,
-                                   u"aws_instance"_s};
-    return types.contains(change.type);
+    return deployed::ResourceKind::isItem(change.type);
 }
 
 QString GateText::consequence(const gate::Loss &loss)
@@ -53,27 +52,8 @@ QString GateText::part(const QString &type, const QString &address)
         return tr("the attachment of %1").arg(address.section(u'"', 1, -2));
     if (gate::isPublishedProgram(address))
         return tr("the program that new instances fetch");
-    const QList<std::pair<QLatin1StringView, QString>> byPrefix{
-        {"aws_instance"_L1, tr("the instance")},
-        {"aws_ebs_volume"_L1, tr("the volume")},
-        {"aws_eip"_L1, tr("the fixed address")},
-        {"aws_scheduler_"_L1, tr("the schedule")},
-        {"aws_ssm_parameter"_L1, tr("the published list of accounts")},
-        {"aws_dlm_"_L1, tr("the backup policy")},
-        {"aws_efs_backup_"_L1, tr("the backup policy")},
-        {"aws_efs_mount_target"_L1, tr("a mount target")},
-        {"aws_efs_access_point"_L1, tr("an access point")},
-        {"aws_efs_file_system_policy"_L1, tr("the file system policy")},
-        {"aws_efs_file_system"_L1, tr("the file system")},
-        {"aws_security_group_rule"_L1, tr("a security group rule")},
-        {"aws_security_group"_L1, tr("the security group")},
-        {"aws_iam_role_policy"_L1, tr("a policy of the role")},
-        {"aws_s3_bucket_"_L1, tr("a setting of the bucket")},
-        {"aws_s3_bucket"_L1, tr("the bucket")}};
-    for (const auto &[prefix, name] : byPrefix) {
-        if (type.startsWith(prefix))
-            return name;
-    }
+    if (const deployed::ResourceKind *kind = deployed::ResourceKind::of(type); kind && *kind->noun)
+        return kind->name();
     // Any other provider's resource comes from a module of the user's own.
     return type.startsWith("aws_"_L1) ? type.sliced(4).replace(u'_', u' ') : address;
 }

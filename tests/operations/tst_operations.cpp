@@ -308,7 +308,7 @@ releases:
             u"  changed instance notebook: booted image ami-2 != pinned build ami-1 (to keep the instance as it is: upgrade instance notebook --to ami-2)"_s,
             u"  changed instance probe: ephemeral instance is STANDING (booted ami-1) -- the next run verifies it again and tears it down"_s};
         QCOMPARE(driftLines(report), expected);
-        QVERIFY(report.notCompared.join(u' ').contains(u"security groups"_s));
+        QVERIFY(report.verifiedRoots.isEmpty());
         QVERIFY(report.isHard());
         QCOMPARE(report.count(u"missing"_s), 3);
         QCOMPARE(report.counts()["hard"_L1].toInt(), 2);

@@ -5,10 +5,11 @@ target_link_libraries(simulated_tofu PRIVATE csis_core_gate csis_core_hcl)
 csis_test_flavor(simulated_tofu core_optimized)
 set_target_properties(simulated_tofu PROPERTIES OUTPUT_NAME tofu RUNTIME_OUTPUT_DIRECTORY bin UNITY_BUILD ON)
 
-csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp ../cloud/standin.cpp USES csis_app_cli)
+csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp partsapi.cpp ../cloud/standin.cpp USES csis_app_cli)
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
 csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)
+csis_test(simulated_drift SIMULATED SOURCES tst_drift.cpp LABELS slow)
 csis_test(simulated_zones SIMULATED SOURCES tst_zones.cpp LABELS slow)
 csis_test(simulated_promises SIMULATED SOURCES tst_promises.cpp LABELS slow)
 csis_test(simulated_notices SIMULATED SOURCES tst_notices.cpp TIMEOUT 900 LABELS slow second-pass COST 200)

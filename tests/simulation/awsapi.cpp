@@ -3,6 +3,7 @@
 #include "tests/simulation/awsapi.h"
 
 #include "tests/simulation/account.h"
+#include "tests/simulation/partsapi.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>
@@ -79,9 +80,22 @@ public:
         }
         if (action == "DescribeSecurityGroups"_L1 && parameter(u"Filter.1.Name"_s) == "group-name"_L1)
             return u"<securityGroupInfo/>"_s;
-        if (!m_query.hasQueryItem(u"Filter.1.Name"_s) && !m_query.hasQueryItem(u"GroupId.1"_s) &&
-            (action == "DescribeSecurityGroups"_L1 || action == "DescribeVpcEndpoints"_L1))
-            return u"<securityGroupInfo/><vpcEndpointSet/>"_s;
+        if (action == "DescribeSecurityGroups"_L1 && !m_query.hasQueryItem(u"Filter.1.Name"_s))
+            return u"<securityGroupInfo>%1</securityGroupInfo>"_s.arg(
+                items(u"aws_security_group"_s, u"GroupId"_s, [](const QJsonObject &one) -> QString {
+                    return u"<groupId>{id}</groupId>"_s + simulatedRules(one);
+                }));
+        if (action == "DescribeVpcEndpoints"_L1 && !m_query.hasQueryItem(u"Filter.1.Name"_s))
+            return u"<vpcEndpointSet/>"_s;
+        if (action == "DescribeAddresses"_L1)
+            return u"<addressesSet>%1</addressesSet>"_s.arg(
+                items(u"aws_eip"_s, u"AllocationId"_s, [](const QJsonObject &) {
+                    return u"<allocationId>{id}</allocationId><publicIp>{public_ip}</publicIp><instanceId>{instance}</instanceId>"_s;
+                }));
+        if (action == "ReleaseAddress"_L1) {
+            m_account.put(u"aws_eip"_s, parameter(u"AllocationId"_s), {});
+            return QString();
+        }
         if (action == "ModifyInstanceAttribute"_L1 && m_query.hasQueryItem(u"InstanceType.Value"_s))
             return change(u"instance_type"_s, parameter(u"InstanceType.Value"_s));
         if (action == "ModifyInstanceAttribute"_L1) {
@@ -100,13 +114,16 @@ public:
                                              .toUtf8()
                                              .toBase64())) +
                    filledIn(
-                       u"<disableApiTermination><value>{disable_api_termination}</value></disableApiTermination>"_s,
+                       u"<disableApiTermination><value>{disable_api_termination}</value></"
+                       u"disableApiTermination>"
+                       "<instanceInitiatedShutdownBehavior><value>{instance_initiated_shutdown_behavior}</value></instanceInitiatedShutdownBehavior>"_s,
                        found);
         }
         if (action == "DescribeInstances"_L1)
             return u"<reservationSet><item><instancesSet>%1</instancesSet></item></reservationSet>"_s.arg(
-                items(instanceType, u"InstanceId"_s,
-                      [this](const QJsonObject &one) { return listedForm(one); }));
+                items(instanceType, u"InstanceId"_s, [this](const QJsonObject &one) -> QString {
+                    return listedForm(one) + accessForm(one);
+                }));
         if (action == "DescribeVolumes"_L1)
             return u"<volumeSet>%1</volumeSet>"_s.arg(
                 items(u"aws_ebs_volume"_s, u"VolumeId"_s,
@@ -161,6 +178,20 @@ private:
                        : u"<association><publicIp>{public_ip}</publicIp><ipOwnerId>amazon</ipOwnerId></association>"_s);
     }
 
+    static QString accessForm(const QJsonObject &instance)
+    {
+        QString groups;
+        for (const QJsonValue id : instance[u"vpc_security_group_ids"].toArray())
+            groups += u"<item><groupId>%1</groupId></item>"_s.arg(id.toString());
+        return u"<groupSet>%1</groupSet><iamInstanceProfile><arn>{iam_instance_profile}</arn></iamInstanceProfile>"_s
+                   .arg(groups) +
+               filledIn(
+                   u"<metadataOptions><httpEndpoint>{http_endpoint}</httpEndpoint><httpTokens>{http_tokens}</"
+                   u"httpTokens>"
+                   "<httpPutResponseHopLimit>{http_put_response_hop_limit}</httpPutResponseHopLimit></metadataOptions>"_s,
+                   instance[u"metadata_options"][0].toObject());
+    }
+
     // See startFromOutside().
     QString listedForm(const QJsonObject &instance)
     {
@@ -176,7 +207,9 @@ private:
         QString attachment;
         for (const QJsonObject &one : m_account.all(u"aws_volume_attachment"_s)) {
             if (one[u"volume_id"] == volume[u"id"])
-                attachment = filledIn(u"<item><instanceId>{instance_id}</instanceId></item>"_s, one);
+                attachment = filledIn(
+                    u"<item><instanceId>{instance_id}</instanceId><volumeId>{volume_id}</volumeId><device>{device_name}</device></item>"_s,
+                    one);
         }
         return u"<volumeId>{id}</volumeId><size>{size}</size><volumeType>{type}</volumeType><iops>{iops}</"
                u"iops><throughput>{throughput}</throughput>"
@@ -254,6 +287,10 @@ Reply systemsManagerReply(const QString &action, const QJsonDocument &body)
         }
         return {400, R"({"__type": "ParameterNotFound"})"};
     }
+    for (const QJsonObject &one : SimulatedAccount().all(u"aws_ssm_parameter"_s)) {
+        if (action == "ListTagsForResource"_L1 && one[u"name"] == body[u"ResourceId"])
+            return {200, QJsonDocument(QJsonObject{{u"TagList"_s, simulatedTagList(one)}}).toJson()};
+    }
     if (action == "GetParameter"_L1)
         return {200,
                 R"({"Parameter": {"Value": ")" + simulatedAmi(body[u"Name"].toString()).toUtf8() + "\"}}"};
@@ -311,26 +348,23 @@ Reply simulatedAwsReply(const QByteArray &request)
             SimulatedAccount().put(u"left_schedule"_s, path, {});
         return {200, "{}"};
     }
-    if (request.startsWith("GET /schedules/") || request.startsWith("GET /2015-02-01/access-points") ||
-        request.startsWith("GET /2015-02-01/mount-targets"))
-        return {404, R"({"__type": "ResourceNotFoundException"})"};
+    if (const auto part = request.startsWith("GET ")
+                              ? simulatedPartReply(QString::fromUtf8(request.split(' ').value(1)))
+                              : std::nullopt)
+        return *part;
     if (request.startsWith("GET /2015-02-01/file-systems") &&
         !request.startsWith("GET /2015-02-01/file-systems/")) {
         QJsonArray list;
         for (const QJsonObject &one : SimulatedAccount().all(u"aws_efs_file_system"_s)) {
-            QJsonArray tags;
-            for (const QString &key : one[u"tags"].toObject().keys())
-                tags.append(QJsonObject{{u"Key"_s, key}, {u"Value"_s, one[u"tags"][key]}});
             list.append(QJsonObject{{u"FileSystemId"_s, one[u"id"]},
                                     {u"LifeCycleState"_s, u"available"_s},
                                     {u"Encrypted"_s, one[u"encrypted"]},
                                     {u"PerformanceMode"_s, one[u"performance_mode"]},
-                                    {u"Tags"_s, tags}});
+                                    {u"ThroughputMode"_s, one[u"throughput_mode"]},
+                                    {u"Tags"_s, simulatedTagList(one)}});
         }
         return {200, QJsonDocument(QJsonObject{{u"FileSystems"_s, list}}).toJson()};
     }
-    if (request.contains("/lifecycle-configuration "))
-        return {200, R"({"LifecyclePolicies": []})"};
     if (const QByteArray path = request.split(' ').value(1); path.endsWith("?policy=")) {
         const QString bucket = QString::fromUtf8(path.sliced(1).split('?').first());
         if (request.startsWith("PUT "))

@@ -35,6 +35,8 @@ QJsonObject computedAttributes(const ConfiguredResource &resource)
         "aws_ebs_volume": {"id": "vol-@", "iops": 3000, "throughput": 125, "snapshot_id": ""},
         "aws_efs_file_system": {"id": "fs-@"},
         "aws_efs_access_point": {"id": "fsap-@", "file_system_arn": "arn:aws:elasticfilesystem:simulated"},
+        "aws_scheduler_schedule": {"state": "ENABLED"},
+        "aws_dlm_lifecycle_policy": {"state": "ENABLED"},
         "aws_eip": {"id": "eipalloc-@", "public_ip": "203.0.113.5"},
         "aws_security_group": {"id": "sg-@"}})"_s;
     // A real plan does not know the ID, so planning twice must not give two.

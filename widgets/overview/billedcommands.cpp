@@ -32,6 +32,8 @@ QString BilledCommands::title(const operations::BilledResource &one)
         return tr("AMI %1").arg(one.name);
     if (one.kind == "endpoint"_L1)
         return tr("VPC endpoint %1").arg(one.name);
+    if (one.kind == "address"_L1)
+        return tr("Fixed address of %1").arg(one.name);
     if (one.kind == "bucket"_L1)
         return tr("Bucket");
     return tr("%1, which this project does not manage").arg(one.name);

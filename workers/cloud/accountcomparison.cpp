@@ -123,6 +123,28 @@ live::Readiness AccountComparison::unfinishedParts() const
     return found;
 }
 
+// The group of the clients has no rule, and that of the endpoints admits only HTTPS.
+Result<QStringList> addedAccountRules(AccountView &account, const aws::BootstrapInputs &needs)
+{
+    const deployed::ResourceKind &kind = *deployed::ResourceKind::of(u"aws_security_group");
+    return account.entries(kind).transform([&](const QList<QJsonObject> &groups) {
+        QStringList sentences;
+        for (const QJsonObject &group : groups) {
+            const live::AwsTags tags = deployed::tagsAt(group, kind.tags);
+            if (tags.value(aws::bootstrapTag) != needs.runtime || !needs.hasCreated(tags))
+                continue;
+            const QString name = deployed::textAt(group, u"groupName");
+            for (const QString &rule : entriesOfListValue(kind.fields.first().awsFormat({group}))) {
+                if (!name.startsWith("csis-endpoints-"_L1) || !rule.startsWith("443 "_L1))
+                    sentences.append(
+                        tr("The security group %1 also admits %2. Delete that rule in the EC2 console.")
+                            .arg(deployed::idAt(group, kind.listing->id), rule));
+            }
+        }
+        return sentences;
+    });
+}
+
 std::optional<live::Shortfall> absentRoles(const live::RoleFacts &roles, const aws::BootstrapInputs &needs,
                                            const meta::PreparedAccount &recorded)
 {

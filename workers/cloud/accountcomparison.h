@@ -5,7 +5,7 @@
 #include "core/aws/bootstraproot.h"
 #include "core/live/readiness.h"
 #include "core/meta/preparedaccount.h"
-#include "workers/cloud/awsclient.h"
+#include "workers/cloud/accountview.h"
 
 namespace csis::cloud {
 
@@ -27,6 +27,9 @@ struct AccountComparison
     /// console.
     live::Readiness unfinishedParts() const;
 };
+
+/// A sentence for each rule that was added to a security group of the account. No apply removes those.
+Result<QStringList> addedAccountRules(AccountView &account, const aws::BootstrapInputs &needs);
 
 /// The roles that the project has created, or is to create, and that IAM does not have.
 std::optional<live::Shortfall> absentRoles(const live::RoleFacts &roles, const aws::BootstrapInputs &needs,

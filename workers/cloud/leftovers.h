@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/cost/costline.h"
-#include "workers/cloud/awsclient.h"
+#include "workers/cloud/accountview.h"
 
 #include <QDateTime>
 
@@ -39,6 +39,6 @@ struct Leftovers
 };
 
 /// The resources that still exist, whether or not a state has them.
-Leftovers findLeftovers(const AwsClient &client, const LeftoverQuery &query);
+Leftovers findLeftovers(AccountView &account, const LeftoverQuery &query);
 
 } // namespace csis::cloud

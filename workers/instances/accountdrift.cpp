@@ -6,8 +6,6 @@
 #include "core/lifecycle/accountchanges.h"
 #include "core/lifecycle/removals.h"
 #include "workers/cloud/accountcomparison.h"
-#include "workers/cloud/accounts.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
 
 using namespace Qt::StringLiterals;
@@ -15,22 +13,25 @@ using namespace Qt::StringLiterals;
 namespace csis::runs {
 namespace {
 
-std::optional<live::Readiness> compareAccount(const LoadedTree &tree, const model::AwsRuntime &runtime,
-                                              const QProcessEnvironment &environment)
+std::optional<live::Readiness> compareAccount(AwsView &view, const model::AwsRuntime &runtime)
 {
+    const LoadedTree &tree = view.tree();
     const config::Configuration &configuration = *tree.configuration;
     // The comparison is with the configuration, so a pending change would pass for drift.
     if (!lifecycle::accountChanges(configuration, tree.meta, runtime).isEmpty())
         return std::nullopt;
-    const Result<cloud::AwsClient> client = cloud::clientOf(runtime, environment, {.attempts = 2});
-    const Result<QString> account = client.and_then([&](const cloud::AwsClient &one) {
-        return verifyAccount(tree, runtime, rootsOf(configuration, runtime), one.callerIdentity());
-    });
-    if (!account)
+    const Result<cloud::AccountView *> account = view.accountOfRuntime(runtime.name);
+    const Result<live::CallerIdentity> identity = account.and_then(&cloud::AccountView::identity);
+    if (!identity)
         return std::nullopt;
     aws::BootstrapInputs needs = aws::bootstrapNeeds(configuration, runtime);
-    needs.account = *account;
-    live::Readiness found = cloud::AccountComparison{*client, runtime, needs, true, true}.all();
+    needs.account = identity->account;
+    live::Readiness found = cloud::AccountComparison{(*account)->client(), runtime, needs, true, true}.all();
+    if (const Result<QStringList> opened = cloud::addedAccountRules(**account, needs); !opened)
+        found.unchecked.append(opened.error().message);
+    else
+        for (const QString &sentence : *opened)
+            found.shortfalls.append({live::Shortfall::Kind::Unfinished, sentence, true, {sentence}});
     if (!found.roles)
         return std::nullopt;
     if (const auto absent = cloud::absentRoles(*found.roles, needs,
@@ -41,15 +42,15 @@ std::optional<live::Readiness> compareAccount(const LoadedTree &tree, const mode
 
 } // namespace
 
-void addAccountDrift(operations::StateReport &report, const LoadedTree &tree,
-                     const QProcessEnvironment &environment)
+void addAccountDrift(operations::StateReport &report, AwsView &view)
 {
+    const LoadedTree &tree = view.tree();
     if (tree.target != Target::Cloud || report.hasNoAnswer || lifecycle::deployedItems(tree.meta).isEmpty())
         return;
     for (const model::AwsRuntime *runtime : aws::accountRuntimes(*tree.configuration)) {
         // Without a record, the configuration may have more than was ever applied.
         const bool isRecorded = !meta::preparedAccounts(tree.meta).value(runtime->name).isEmpty();
-        const auto found = isRecorded ? compareAccount(tree, *runtime, environment) : std::nullopt;
+        const auto found = isRecorded ? compareAccount(view, *runtime) : std::nullopt;
         if (!found || !found->unchecked.isEmpty() ||
             std::ranges::contains(found->shortfalls, live::Shortfall::Kind::UnreadBudget,
                                   &live::Shortfall::kind))

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/operations/drift.h"
-#include "workers/runs/tree.h"
+#include "workers/instances/awsview.h"
 
 #include <QProcessEnvironment>
 
@@ -11,7 +11,6 @@ namespace csis::runs {
 
 /// Adds what the roles, the state bucket, the endpoints and the budget lack in AWS. An account that cannot be
 /// compared is listed as such.
-void addAccountDrift(operations::StateReport &report, const LoadedTree &tree,
-                     const QProcessEnvironment &environment);
+void addAccountDrift(operations::StateReport &report, AwsView &view);
 
 } // namespace csis::runs

@@ -57,7 +57,12 @@ AwsView::Place *AwsView::placeOf(const QString &root)
         if (!applied.account.isEmpty() && inPlaintext(applied.account) != runtime.accountId)
             runtime.accountId.clear(); // verifyAccount() then compares with the record
     }
-    return &m_places.try_emplace({runtime.name, runtime.region, runtime.accountId}, runtime).first->second;
+    return &placeAt(runtime);
+}
+
+AwsView::Place &AwsView::placeAt(const model::AwsRuntime &runtime)
+{
+    return m_places.try_emplace({runtime.name, runtime.region, runtime.accountId}, runtime).first->second;
 }
 
 const model::AwsRuntime *AwsView::runtimeOf(const QString &root)
@@ -66,46 +71,59 @@ const model::AwsRuntime *AwsView::runtimeOf(const QString &root)
     return place ? &place->runtime : nullptr;
 }
 
-Result<cloud::AwsClient> AwsView::client(const QString &root)
+Result<cloud::AccountView *> AwsView::signIn(Place &place, const QStringList &roots)
+{
+    if (!place.account) {
+        const cloud::RetryPolicy retries =
+            m_environment ? cloud::RetryPolicy{.attempts = 2} : cloud::RetryPolicy();
+        const Result<cloud::AwsClient> client =
+            (m_environment ? *m_environment
+                           : environmentForTarget(m_tree, QProcessEnvironment::systemEnvironment()))
+                .and_then([&](const QProcessEnvironment &environment) {
+                    return cloud::clientOf(place.runtime, environment, retries)
+                        .transform_error([&](Error error) {
+                            if (!place.runtime.name.isEmpty() && !m_environment)
+                                error.message.prepend(place.runtime.name + u": "_s);
+                            return error;
+                        });
+                });
+        place.account = client.transform(
+            [](const cloud::AwsClient &one) { return std::make_unique<cloud::AccountView>(one); });
+    }
+    if (!*place.account)
+        return std::unexpected(place.account->error());
+    // In another account, every resource would seem to be missing.
+    const Result<QString> account =
+        verifyAccount(m_tree, place.runtime, roots, (**place.account)->identity());
+    if (!account && account.error().id == "account.wrong"_L1)
+        return std::unexpected(account.error());
+    return (*place.account)->get();
+}
+
+Result<cloud::AccountView *> AwsView::account(const QString &root)
 {
     Place *place = placeOf(root);
     if (!place)
         return failure(u"machine.unknown"_s,
                        tr("builder '%1' is not declared, or has no AWS runtime").arg(root));
-    if (!place->client) {
-        place->client =
-            environmentForTarget(m_tree, QProcessEnvironment::systemEnvironment())
-                .and_then([&](const QProcessEnvironment &environment) {
-                    return cloud::clientOf(place->runtime, environment).transform_error([&](Error error) {
-                        if (!place->runtime.name.isEmpty())
-                            error.message.prepend(place->runtime.name + u": "_s);
-                        return error;
-                    });
-                });
-        place->identity = place->client->and_then(&cloud::AwsClient::callerIdentity);
+    return signIn(*place, {root});
+}
+
+Result<cloud::AccountView *> AwsView::accountOfRuntime(const QString &name)
+{
+    const auto &runtime =
+        *m_tree.configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
+    const meta::AppliedRoots applied = meta::appliedRoots(m_tree.meta);
+    for (const QString &root : rootsOf(*m_tree.configuration, runtime)) {
+        if (applied.contains(root))
+            return account(root);
     }
-    if (!*place->client)
-        return *place->client;
-    // In another account, every resource would seem to be missing.
-    const Result<QString> account = verifyAccount(m_tree, place->runtime, {root}, place->identity);
-    return !account && account.error().id == "account.wrong"_L1 ? std::unexpected(account.error())
-                                                                : *place->client;
+    return signIn(placeAt(runtime), {});
 }
 
-Result<QList<live::Machine>> AwsView::machines(const QString &root)
+Result<cloud::AwsClient> AwsView::client(const QString &root)
 {
-    return client(root).and_then([&](const cloud::AwsClient &aws) {
-        auto &listed = placeOf(root)->machines;
-        return listed ? *listed : listed.emplace(aws.machinesNamed({}));
-    });
-}
-
-Result<QList<live::Resource>> AwsView::volumes(const QString &root)
-{
-    return client(root).and_then([&](const cloud::AwsClient &aws) {
-        auto &listed = placeOf(root)->volumes;
-        return listed ? *listed : listed.emplace(aws.volumesNamed({}));
-    });
+    return account(root).transform([](const cloud::AccountView *one) { return one->client(); });
 }
 
 } // namespace csis::runs

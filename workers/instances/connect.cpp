@@ -4,9 +4,11 @@
 
 #include "core/aws/directssh.h"
 #include "core/base/remedies.h"
+#include "core/operations/partdrift.h"
 #include "workers/cloud/agentwait.h"
 #include "workers/cloud/toolsignin.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/instances/statusquery.h"
 #include "workers/process/foreground.h"
 #include "workers/runs/say.h"
 
@@ -71,11 +73,14 @@ CommandAnswer sessionResult(const Result<int> &code)
 }
 
 // It trusts only the host key that the instance has reported through Systems Manager.
-CommandAnswer connectDirectly(const ConnectRequest &request, const std::optional<aws::SshEndpoint> &endpoint)
+CommandAnswer connectDirectly(const DeployedProject &project, const ConnectRequest &request,
+                              const std::optional<aws::SshEndpoint> &endpoint)
 {
     if (!endpoint)
         return refusal(tr("connect: instance '%1' has no fixed address. Give it `ssh_from`, and apply.")
                            .arg(request.instance));
+    if (operations::hasLostAddress(listedDrift(project), endpoint->instance))
+        return refusal(u"connect: "_s + endpoint->whyLost());
     if (!endpoint->isComplete() || endpoint->hostKey.isEmpty())
         return refusal(u"connect: "_s + aws::SshEndpoint::whyIncomplete(request.instance));
     const process::Command command = sshCommand(
@@ -118,7 +123,7 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
     const std::optional<aws::SshEndpoint> endpoint = aws::SshEndpoint::recorded(
         item.name, meta::Resources(project.tree().meta).find(item.kind, item.name));
     if (request.isDirect)
-        return connectDirectly(request, endpoint);
+        return connectDirectly(project, request, endpoint);
     process::Command command = sessionCommand(request, *found->access.runtime, found->machine.id);
     if (request.printOnly)
         return {0, {command.line()}, {}};
@@ -126,7 +131,7 @@ CommandAnswer connectToInstance(const DeployedProject &project, const ConnectReq
         if (process::resolveProgram(program, command.environment))
             continue;
         if (endpoint && !request.user.isEmpty())
-            return connectDirectly(request, endpoint);
+            return connectDirectly(project, request, endpoint);
         return refusal(tr("connect: `%1` is not on PATH; install the AWS CLI and its Session Manager plugin")
                            .arg(program));
     }

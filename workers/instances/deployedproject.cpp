@@ -108,6 +108,8 @@ DeployedProject::DeployedProject(const TreeOptions &requested, Use use) : option
     if (failure())
         return;
     isShutDown = lifecycle::shutdownBlock(*m_tree->configuration, m_tree->meta).has_value();
+    if (!qEnvironmentVariableIsSet(runVariable.data())) // a run's gate decides about them
+        takeUnseen();
     m_aws = std::make_unique<AwsView>(*m_tree);
     if (const auto &opened = m_tree->configuration->opened) {
         const auto conceal = [&](QString &sentence) { sentence = opened->conceal(sentence); };
@@ -214,10 +216,24 @@ void DeployedProject::takeUpdate(const MetaStateUpdate &update)
     if (!update.lacksBucket || !meta::appliedRoots(m_tree->meta).isEmpty())
         problems = update.problems;
     m_outdated = update.changedItems;
+    const lifecycle::UnseenChanges unseen(update.meta());
     if (m_use != Use::Requests) {
-        m_outdated.removeIf([unseen = lifecycle::UnseenChanges(update.meta())](const auto &change) {
+        m_outdated.removeIf([&](const auto &change) {
             return !unseen.byAddress().contains(aws::moduleAddress(change.key()));
         });
+    }
+}
+
+// After `state sync`, only these marks tell what the configuration lacks.
+void DeployedProject::takeUnseen()
+{
+    const QMap<QString, QString> unseen = lifecycle::UnseenChanges(m_tree->meta).byAddress();
+    hasUnseen |= !unseen.isEmpty();
+    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
+        for (const QString &name : m_tree->configuration->names(kind)) {
+            if (const QString change = unseen.value(aws::moduleAddress({kind, name})); !change.isEmpty())
+                m_outdated.insert({kind, name}, change);
+        }
     }
 }
 
@@ -245,7 +261,7 @@ QStringList DeployedProject::warnings() const
                      .arg(errors.first());
     if (!problems.isEmpty())
         lines << problems.first() << age;
-    if (m_use == Use::Requests && hasUnseen && !missed.isEmpty())
+    if (m_use == Use::Requests && hasUnseen)
         lines << tr("This checkout lacks changes that another has applied. Pull them before you apply.");
     return lines;
 }

@@ -52,6 +52,7 @@ private:
     void load();
     void readBackends();
     void takeUpdate(const MetaStateUpdate &update);
+    void takeUnseen();
     bool writeUpdate(MetaStateUpdate update, const LoadedTree &tree);
 
     Use m_use;

@@ -48,7 +48,8 @@ Result<FoundInstance> InstanceFinder::find(const QString &name)
             named({u"machine.session"_s,
                    tr("runtime '%1' has no session_mechanism, so its instances cannot be reached")
                        .arg(runtime->name)}));
-    return aws.machines(root)
+    return aws.account(root)
+        .and_then(&cloud::AccountView::machines)
         .and_then([&](const QList<live::Machine> &machines) {
             const MachineAccess access{instance, runtime, *aws.client(root)};
             return cloud::machineAmong(machines, instance->name, access.recordedId(m_tree.meta))

@@ -6,9 +6,11 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/sshinstructions.h"
 #include "core/base/remedies.h"
+#include "core/operations/partdrift.h"
 #include "core/pending/rowtext.h"
 #include "workers/files/atomic.h"
 #include "workers/files/diskfiles.h"
+#include "workers/instances/statusquery.h"
 #include "workers/runs/say.h"
 
 #include <QFileInfo>
@@ -58,14 +60,24 @@ CommandAnswer writeSshInstructions(const DeployedProject &project, const QString
     const QList<aws::SshEndpoint> endpoints = aws::SshEndpoint::all(tree.meta);
     if (endpoints.isEmpty())
         return refusalWithReview(tr("No instance has its SSH port open. Give one `ssh_from`, and apply."));
+    const QList<operations::Drift> drift = listedDrift(project);
     QList<aws::SshDestination> destinations;
     for (const aws::SshEndpoint &endpoint : endpoints) {
+        if (operations::hasLostAddress(drift, endpoint.instance))
+            return refusalWithReview(endpoint.whyLost());
         if (!endpoint.isComplete())
             return refusalWithReview(aws::SshEndpoint::whyIncomplete(endpoint.instance));
         destinations.append({endpoint, appliedHours(tree.meta, endpoint.instance)});
     }
     const QString page = aws::sshInstructions(tree.configuration->forEmission().settings.id, destinations);
-    const QStringList notes = pendingSshNotes(tree, endpoints);
+    QStringList notes = pendingSshNotes(tree, endpoints);
+    AwsView &view = project.aws();
+    if (const auto listed =
+            view.account(view.rootOf({aws::instancesKind, endpoints.first().instance}))
+                .and_then([](cloud::AccountView *one) { return one->resources(u"address"_s); });
+        !listed)
+        notes.append(tr("warning: it was not checked whether the instances still have these addresses: %1")
+                         .arg(listed.error().message));
     if (file.isEmpty())
         return {0, {page.trimmed()}, notes};
     if (QFileInfo::exists(file) &&

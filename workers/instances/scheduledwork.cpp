@@ -7,12 +7,9 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/removals.h"
 #include "core/meta/resources.h"
-#include "workers/cloud/accounts.h"
 #include "workers/cloud/backuppolicies.h"
 #include "workers/cloud/bootstrapsurvey.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
-#include "workers/runs/target.h"
 
 using namespace Qt::StringLiterals;
 
@@ -81,20 +78,12 @@ Result<void> addFailedPolicies(QStringList &problems, const cloud::AwsClient &cl
 
 } // namespace
 
-void checkScheduledWork(const LoadedTree &tree, operations::DeploymentStatus &status)
+void checkScheduledWork(AwsView &view, operations::DeploymentStatus &status)
 {
+    const LoadedTree &tree = view.tree();
     QStringList problems;
-    const QMap<QString, ScheduledWork> byRuntime = scheduledWorkByRuntime(tree);
-    for (const auto &[name, work] : byRuntime.asKeyValueRange()) {
-        const auto &runtime =
-            *tree.configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-        const Result<cloud::AwsClient> client =
-            environmentForTarget(tree, QProcessEnvironment::systemEnvironment())
-                .and_then([&](const QProcessEnvironment &environment) {
-                    // In another account, every role would seem to be missing.
-                    return verifyAccount(tree, runtime, work.roots, environment)
-                        .and_then([&](const QString &) { return cloud::clientOf(runtime, environment); });
-                });
+    for (const ScheduledWork &work : scheduledWorkByRuntime(tree)) {
+        const Result<cloud::AwsClient> client = view.client(work.roots.first());
         Result<void> checked = client.and_then(
             [&](const cloud::AwsClient &one) { return addFailedPolicies(problems, one, work); });
         if (client && tree.target != Target::Sandbox) { // the sandbox is never bootstrapped

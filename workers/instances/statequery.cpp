@@ -3,7 +3,7 @@
 #include "workers/instances/statequery.h"
 
 #include "core/aws/addresses.h"
-#include "core/aws/projecttag.h"
+#include "core/base/remedies.h"
 #include "core/config/runtimes.h"
 #include "core/config/sourcetree.h"
 #include "core/operations/drifttext.h"
@@ -14,6 +14,7 @@
 #include "workers/instances/accountdrift.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/loststates.h"
+#include "workers/instances/realityquery.h"
 #include "workers/instances/storageimport.h"
 #include "workers/process/hints.h"
 #include "workers/runs/events.h"
@@ -24,11 +25,8 @@
 #include <QDateTime>
 #include <QDir>
 #include <QJsonDocument>
-#include <QUrl>
 
 #include <algorithm>
-#include <map>
-#include <thread>
 
 using namespace Qt::StringLiterals;
 
@@ -45,193 +43,6 @@ operations::StateReport forStorage(operations::StateReport report)
     return report;
 }
 
-using operations::Wanted;
-
-/// One runtime's account. Of each kind everything is asked for at once: a tree may have thousands.
-class Account
-{
-public:
-    Account(Result<cloud::AwsClient> client, const model::GlobalSettings &settings) : m_client(std::move(client)), m_settings(settings) {}
-
-    // Another project's AMI counts only if this one has recorded it.
-    Result<QList<live::OwnImage>> images(const meta::MetaState &meta)
-    {
-        // Every query goes on to these two lists, so they are asked for at the same time.
-        const std::jthread machines([this] { std::ignore = all(u"instance"_s); });
-        const std::jthread volumes([this] { std::ignore = all(u"ebs"_s); });
-        Result<QList<live::OwnImage>> found = m_client ? m_client->ownImages() : std::unexpected(m_client.error());
-        if (found) {
-            found->removeIf([&](const live::OwnImage &image) {
-                return aws::isForeign(m_settings, image.tags) && !std::ranges::contains(meta.lineage, image.id, &meta::BuildRecord::buildId);
-            });
-        }
-        return found;
-    }
-
-    QString newestSnapshotOf(const QString &volume)
-    {
-        if (!m_snapshots)
-            m_snapshots = m_client->snapshotsNamed({});
-        QMap<QString, QString> byTime;
-        for (const live::Resource &one : m_snapshots->value_or(QList<live::Resource>())) {
-            if (one.state == "completed"_L1 && one.settings.value(u"volume"_s) == volume)
-                byTime.insert(one.settings.value(u"started"_s), one.id);
-        }
-        return byTime.isEmpty() ? QString() : byTime.last();
-    }
-
-    Result<std::optional<live::Machine>> machine(const Wanted &wanted)
-    {
-        if (!m_client)
-            return std::unexpected(m_client.error());
-        if (!m_machines)
-            m_machines = m_client->machinesNamed({});
-        if (!*m_machines)
-            return std::unexpected(m_machines->error());
-        const Result<live::Machine> found = cloud::machineAmong(**m_machines, wanted.lookup, wanted.id);
-        if (found)
-            return std::optional(*found);
-        return found.error().id == "machine.absent"_L1 ? Result<std::optional<live::Machine>>(std::nullopt) : std::unexpected(found.error());
-    }
-
-    Result<std::optional<live::Resource>> storage(const Wanted &wanted)
-    {
-        if (!m_client)
-            return std::unexpected(m_client.error());
-        if (wanted.type == "s3"_L1)
-            return bucket(wanted.lookup);
-        if (wanted.type == "efs"_L1)
-            return fileSystem(wanted);
-        Listed &disks = wanted.archived ? m_snapshots : m_volumes;
-        if (!disks)
-            disks = wanted.archived ? m_client->snapshotsNamed({}) : m_client->volumesNamed({});
-        if (!*disks)
-            return std::unexpected(disks->error());
-        return find(**disks, wanted);
-    }
-
-    Result<QList<live::Resource>> all(const QString &type)
-    {
-        if (!m_client)
-            return std::unexpected(m_client.error());
-        if (type != "instance"_L1) {
-            Listed &listed = type == "efs"_L1 ? m_fileSystems : m_volumes;
-            if (!listed)
-                listed = type == "efs"_L1 ? m_client->fileSystems() : m_client->volumesNamed({});
-            return *listed;
-        }
-        if (!m_machines)
-            m_machines = m_client->machinesNamed({});
-        return m_machines->transform([](const QList<live::Machine> &machines) {
-            QList<live::Resource> resources;
-            for (const live::Machine &machine : machines)
-                resources.append({machine.id, machine.state, 0, machine.tags, {}});
-            return resources;
-        });
-    }
-
-private:
-    using Listed = std::optional<Result<QList<live::Resource>>>; ///< nothing until it is asked for
-
-    // By name, the project's own resource comes before one without a tag, and another project's never matches.
-    std::optional<live::Resource> find(const QList<live::Resource> &all, const Wanted &wanted) const
-    {
-        std::optional<live::Resource> untagged;
-        for (const live::Resource &one : all) {
-            if (wanted.id.isEmpty() ? one.tags.value(u"Name"_s) != wanted.lookup : one.id != wanted.id)
-                continue;
-            if (!wanted.id.isEmpty() || aws::isOwn(m_settings, one.tags))
-                return one;
-            if (!untagged && !aws::isForeign(m_settings, one.tags))
-                untagged = one;
-        }
-        return untagged;
-    }
-
-    Result<std::optional<live::Resource>> bucket(const QString &name) const
-    {
-        const Result<QByteArray> body = m_client->get(u"s3"_s, name + u"?tagging="_s);
-        live::Resource found{name, u"active"_s, 0, {}, {}};
-        if (!body) {
-            if (body.error().code == "NoSuchBucket"_L1 || body.error().code == "404"_L1)
-                return std::nullopt;
-            if (body.error().code != "NoSuchTagSet"_L1)
-                return std::unexpected(body.error());
-        } else if (const Result<live::AwsTags> tags = live::readBucketTags(*body)) {
-            found.tags = *tags;
-        }
-        const Result<QByteArray> lifecycle = m_client->get(u"s3"_s, name + u"?lifecycle="_s);
-        if (lifecycle || lifecycle.error().code == "NoSuchLifecycleConfiguration"_L1)
-            found.hasLifecycle = lifecycle.has_value();
-        const auto setting = [&](const QString &resource) {
-            return m_client->get(u"s3"_s, name + u'?' + resource + u'=').and_then([](const QByteArray &xml) { return live::parse(xml, {}); });
-        };
-        if (const auto block = setting(u"publicAccessBlock"_s); block || block.error().code == "NoSuchPublicAccessBlockConfiguration"_L1) {
-            constexpr qsizetype switches = 4;
-            const bool isBlocked = block && std::ranges::count_if(block->children, [](const live::Element &one) { return one.text.toLower() == "true"_L1; }) == switches;
-            found.settings.insert(u"public_access"_s, isBlocked ? u"blocked"_s : u"not blocked"_s);
-        }
-        if (const auto versioning = setting(u"versioning"_s))
-            found.settings.insert(u"versioning"_s, (*versioning)["Status"_L1].isMissing() ? u"off"_s : (*versioning)["Status"_L1].text);
-        return found;
-    }
-
-    Result<std::optional<live::Resource>> fileSystem(const Wanted &wanted)
-    {
-        if (!m_fileSystems)
-            m_fileSystems = m_client->fileSystems();
-        if (!*m_fileSystems)
-            return std::unexpected(m_fileSystems->error());
-        std::optional<live::Resource> found = find(**m_fileSystems, wanted);
-        if (found) {
-            const Result<QByteArray> body = m_client->get(u"efs"_s, u"2015-02-01/file-systems/%1/lifecycle-configuration"_s.arg(found->id));
-            if (const Result<bool> has = body ? live::readFileSystemLifecycle(*body) : std::unexpected(body.error()))
-                found->hasLifecycle = *has;
-        }
-        return found;
-    }
-
-    Result<cloud::AwsClient> m_client;
-    const model::GlobalSettings &m_settings;
-    Listed m_fileSystems;
-    Listed m_volumes;
-    Listed m_snapshots;
-    std::optional<Result<QList<live::Machine>>> m_machines;
-};
-
-/// The accounts of a project's runtimes, each signed in to when it is first needed.
-class Accounts
-{
-public:
-    Accounts(const config::Configuration &configuration, const QProcessEnvironment &environment) : m_configuration(configuration), m_environment(environment) {}
-
-    Account &operator()(const QString &name)
-    {
-        // Nobody waits long for an answer that a run can do without.
-        const cloud::RetryPolicy retries{.attempts = 2};
-        const auto known = m_accounts.find(name);
-        if (known != m_accounts.end())
-            return known->second;
-        const auto *runtime = m_configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, name);
-        return m_accounts.emplace(name, Account(cloud::clientOf(*runtime, m_environment, retries), m_configuration.settings)).first->second;
-    }
-
-    Result<QList<operations::Untracked>> untracked(const meta::MetaState &meta, const QList<model::ItemRef> &items)
-    {
-        return operations::findUntracked(m_configuration, meta, items, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
-    }
-
-    Result<QList<operations::Untracked>> unrecorded(const meta::MetaState &meta)
-    {
-        return operations::findUnrecorded(m_configuration, meta, [this](const QString &runtime, const QString &type) { return (*this)(runtime).all(type); });
-    }
-
-private:
-    const config::Configuration &m_configuration;
-    const QProcessEnvironment &m_environment;
-    std::map<QString, Account> m_accounts;
-};
-
 bool sessionsLast(const config::Configuration &configuration, const QProcessEnvironment &environment, QStringList &lines)
 {
     const qint64 now = QDateTime::currentSecsSinceEpoch();
@@ -246,64 +57,24 @@ bool sessionsLast(const config::Configuration &configuration, const QProcessEnvi
 
 } // namespace
 
-operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment)
+Result<QList<operations::Untracked>> askUntracked(const LoadedTree &tree, const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
 {
-    Accounts account(configuration, environment);
-    const operations::Questions questions = operations::questionsOf(configuration, meta);
-    operations::Reality reality;
-    for (const QString &runtime : questions.runtimes)
-        reality.images.insert(runtime, account(runtime).images(meta));
-    for (const Wanted &wanted : questions.storages) {
-        const auto found = *reality.storages.insert(wanted.name, account(wanted.runtime).storage(wanted));
-        if (found && !*found && wanted.id.startsWith("vol-"_L1) && meta.storageState.value(wanted.name).state == "active"_L1)
-            reality.newestSnapshots.insert(wanted.name, account(wanted.runtime).newestSnapshotOf(wanted.id));
-    }
-    for (const Wanted &wanted : questions.instances)
-        reality.instances.insert(wanted.name, account(wanted.runtime).machine(wanted));
-    QList<model::ItemRef> declared;
-    for (const QString kind : {aws::storagesKind, aws::instancesKind}) {
-        for (const QString &name : configuration.names(kind))
-            declared.append({kind, name});
-    }
-    reality.untracked = account.untracked(meta, declared);
-    reality.unrecorded = account.unrecorded(meta);
-    return reality;
-}
-
-Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const Wanted &wanted, const QProcessEnvironment &environment)
-{
-    return Accounts(configuration, environment)(wanted.runtime).storage(wanted);
-}
-
-QList<Result<std::optional<live::Resource>>> askStorages(const config::Configuration &configuration, const QList<Wanted> &storages,
-                                                         const QProcessEnvironment &environment)
-{
-    Accounts account(configuration, environment);
-    QList<Result<std::optional<live::Resource>>> found;
-    for (const Wanted &wanted : storages)
-        found.append(account(wanted.runtime).storage(wanted));
-    return found;
-}
-
-Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
-                                                  const QList<model::ItemRef> &items, const QProcessEnvironment &environment)
-{
-    return Accounts(configuration, environment).untracked(meta, items);
+    AwsView aws(tree, environment);
+    return operations::findUntracked(*tree.configuration, tree.meta, items, listerOf(aws));
 }
 
 Result<QList<operations::Untracked>> askUnrecorded(const LoadedTree &tree)
 {
-    return environmentForTarget(tree, QProcessEnvironment::systemEnvironment()).and_then([&](const QProcessEnvironment &environment) {
-        return Accounts(*tree.configuration, environment).unrecorded(tree.meta);
-    });
+    AwsView aws(tree);
+    return operations::findUnrecorded(*tree.configuration, tree.meta, listerOf(aws));
 }
 
 Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
                                            const QList<gate::GuardSanction> &allowed)
 {
     operations::Reality reality;
-    if (contact)
-        reality = askReality(*tree.configuration, tree.meta, environment);
+    if (AwsView aws(tree, environment); contact)
+        reality = askReality(aws, Depth::Everything);
     reality.asked = contact;
     operations::StateReport report = operations::compareState(*tree.configuration, tree.meta, reality, run);
     for (operations::Drift &drift : report.drift) {
@@ -338,7 +109,11 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
-    addAccountDrift(*report, *tree, *environment); // a run has its own check of that
+    AwsView aws(*tree, *environment);
+    addAccountDrift(*report, aws); // a run has its own check of that
+    if (!report->rootsWithoutValues.isEmpty() && !report->hasNoAnswer)
+        report->unavailable.append(tr("the security groups, schedules, policies and other parts, because the last apply did not record them. Run `%1` once.")
+                                       .arg(mention(Remedies::review())));
     answer.out = operations::DriftText::whole(*report, !process::hints().isForStudio);
     if (lasting)
         answer.err.clear();
@@ -361,7 +136,9 @@ CommandAnswer stateImport(const StateRequest &request, const QProcessEnvironment
     const Result<QProcessEnvironment> environment = environmentForTarget(*tree, caller);
     if (!environment)
         return refusal(u"state: "_s + environment.error().message);
-    operations::Reality reality = askReality(*tree->configuration, tree->meta, *environment);
+    AwsView aws(*tree, *environment);
+    operations::Reality reality = askReality(aws, Depth::Everything);
+    reality.roots.clear(); // they refer to a configuration that is loaded again
     const CommandAnswer rebuilt = request.import.storages ? importLostStates(request.tree, *tree, reality) : CommandAnswer();
     if (rebuilt.exit != 0)
         return rebuilt;

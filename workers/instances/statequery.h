@@ -8,19 +8,8 @@
 
 namespace csis::runs {
 
-/// Asks the accounts of a tree for everything that its records tell of. What cannot be had is an error in its place.
-operations::Reality askReality(const config::Configuration &configuration, const meta::MetaState &meta, const QProcessEnvironment &environment);
-
-/// Asks for one storage; nothing if it does not exist.
-Result<std::optional<live::Resource>> askStorage(const config::Configuration &configuration, const operations::Wanted &wanted, const QProcessEnvironment &environment);
-
-/// The same for several storages, in their order, with one sign-in and one listing for each runtime.
-QList<Result<std::optional<live::Resource>>> askStorages(const config::Configuration &configuration, const QList<operations::Wanted> &storages,
-                                                         const QProcessEnvironment &environment);
-
 /// Asks the accounts for the untracked resources of some items.
-Result<QList<operations::Untracked>> askUntracked(const config::Configuration &configuration, const meta::MetaState &meta,
-                                                  const QList<model::ItemRef> &items, const QProcessEnvironment &environment);
+Result<QList<operations::Untracked>> askUntracked(const LoadedTree &tree, const QList<model::ItemRef> &items, const QProcessEnvironment &environment);
 
 /// The state query of a run: with `contact` the accounts are asked, else the records are compared with each other, and what an
 /// older report says of the accounts stays. Writes the report and leaves it in `tree`; what cannot be written is an error.

@@ -3,17 +3,22 @@
 #include "workers/instances/statusquery.h"
 
 #include "core/aws/addresses.h"
-#include "core/aws/removalrecords.h"
+#include "core/aws/bootstraproot.h"
+#include "core/aws/place.h"
 #include "core/base/remedies.h"
 #include "core/lifecycle/removals.h"
+#include "core/lifecycle/unseen.h"
 #include "core/meta/applied.h"
-#include "core/operations/untracked.h"
+#include "core/operations/drifttext.h"
 #include "core/pending/pendingchanges.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/cloud/resourceactions.h"
+#include "workers/instances/accountdrift.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/livereports.h"
-#include "workers/runs/accountcheck.h"
+#include "workers/instances/realityquery.h"
+#include "workers/instances/scheduledwork.h"
+#include "workers/instances/storagestatus.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
 
@@ -23,18 +28,31 @@ namespace csis::runs {
 namespace {
 
 // An instance whose entry was removed exists, and is billed, until the next apply.
-QStringList declaredAndLaunched(const LoadedTree &tree)
+QStringList declaredAndDeployed(const LoadedTree &tree)
 {
-    QStringList names;
-    for (const model::Instance &instance : tree.configuration->instances)
-        names.append(instance.name);
-    for (const auto &[name, launch] : tree.meta.launchParams.asKeyValueRange()) {
-        if (launch.launched)
-            names.append(name);
+    QStringList names = tree.configuration->names(aws::instancesKind);
+    // An entry that a colleague has renamed or removed is not waiting for its launch.
+    names.removeIf([&, unseen = lifecycle::UnseenChanges(tree.meta)](const QString &name) {
+        const model::ItemRef item{aws::instancesKind, name};
+        return unseen.byAddress().contains(aws::moduleAddress(item)) &&
+               !lifecycle::isDeployed(tree.meta, item);
+    });
+    for (const model::ItemRef &item : lifecycle::deployedItems(tree.meta)) {
+        if (item.kind == aws::instancesKind)
+            names.append(item.name);
     }
-    names += meta::Resources(tree.meta).unfinished();
     names.removeDuplicates();
     return names;
+}
+
+// Without the backend, what a colleague has applied would look like drift.
+QList<operations::Drift> changedResources(const DeployedProject &project, QList<operations::Drift> drift)
+{
+    drift.removeIf([&](const operations::Drift &one) {
+        return project.isDenied || !project.problems.isEmpty() ||
+               (one.resource.isEmpty() && one.kind != "account"_L1);
+    });
+    return drift;
 }
 
 // Without the console, the reason is only less exact.
@@ -50,7 +68,7 @@ operations::StopReason stopReasonOf(const FoundInstance &found, const meta::Reso
         found.machine, cloud::consoleOutputOf(found.access.client, found.machine.id).value_or(QString()));
 }
 
-/// Builds the report of plain `status`.
+/// Builds the result of `status` from one observation.
 class StatusQuery
 {
 public:
@@ -59,23 +77,33 @@ public:
     {
     }
 
-    operations::StatusReport run(const QStringList &names)
+    operations::DeploymentStatus run(const QStringList &names)
     {
+        AwsView &aws = m_project.aws();
+        const Depth depth = !m_detail.isWhole  ? Depth::Listings
+                            : m_detail.isQuick ? Depth::Storages
+                                               : Depth::Parts;
+        const operations::Reality reality = askReality(aws, depth);
         InstanceFinder finder(u"status"_s, m_project, SessionUse::None);
-        for (const QString &name : names.isEmpty() ? declaredAndLaunched(m_tree) : names)
+        for (const QString &name : names.isEmpty() ? declaredAndDeployed(m_tree) : names)
             addInstance(name, finder.find(name));
-        m_report.problems.removeDuplicates();
         m_liveReports.askAndAddTo(m_report.instances);
         if (names.isEmpty()) {
-            addVolumes();
-            addUnrecorded();
+            addVolumes(reality);
+            addUnrecorded(reality.unrecorded);
         }
         m_report.resized = operations::resizedItems(*m_tree.configuration, m_tree.meta, m_report.inAws,
                                                     cloud::cachedPrices());
         m_report.appliedElsewhere = m_project.missed;
         m_report.isShutDown = m_project.isShutDown;
+        m_report.age = m_project.age;
         if (m_project.errors.isEmpty() && !m_project.isShutDown)
             addPending(names.isEmpty());
+        if (m_detail.isWhole)
+            addTheRest(reality);
+        addDrift(reality, depth, names.isEmpty());
+        m_report.problems.removeDuplicates();
+        concealSecrets();
         return m_report;
     }
 
@@ -118,50 +146,99 @@ private:
     }
 
     // A failure is reported with the unrecorded resources, which are in the same list.
-    QMap<QString, QString> volumeSettings(const model::ItemRef &item, const QString &id) const
+    void addVolumes(const operations::Reality &reality)
     {
+        for (const auto &[name, found] : reality.storages.asKeyValueRange()) {
+            const meta::StorageRecord record = m_tree.meta.storageState.value(name);
+            if (found && *found && record.state == "active"_L1 && record.facts.value(u"type"_s) == "ebs"_L1)
+                m_report.inAws.insert({aws::storagesKind, name}, (*found)->settings);
+        }
         AwsView &aws = m_project.aws();
-        const QList<live::Resource> volumes = aws.volumes(aws.rootOf(item)).value_or(QList<live::Resource>());
-        const auto found = std::ranges::find(volumes, id, &live::Resource::id);
-        return found == volumes.end() ? QMap<QString, QString>() : found->settings;
-    }
-
-    void addVolumes()
-    {
-        for (const auto &[name, storage] : m_tree.meta.storageState.asKeyValueRange()) {
-            const model::ItemRef item{aws::storagesKind, name};
-            if (storage.state == "active"_L1 && storage.facts.value(u"type"_s) == "ebs"_L1)
-                m_report.inAws.insert(item, volumeSettings(item, m_resources.find(item.kind, name).id));
-        }
         for (const auto &[item, id] : m_rootVolumes.asKeyValueRange()) {
-            const QMap<QString, QString> root = volumeSettings(item, id);
-            m_report.inAws[item].insert({{u"root_volume_size"_s, root.value(u"size"_s)},
-                                         {u"root_volume_type"_s, root.value(u"volume_type"_s)}});
+            const QJsonObject volume = (*aws.account(aws.rootOf(item)))
+                                           ->listed(*deployed::ResourceKind::of(u"aws_ebs_volume"), id)
+                                           .value_or(std::nullopt)
+                                           .value_or(QJsonObject());
+            m_report.inAws[item].insert({{u"root_volume_size"_s, deployed::textAt(volume, u"size")},
+                                         {u"root_volume_type"_s, deployed::textAt(volume, u"volumeType")}});
         }
     }
 
-    Result<QList<live::Resource>> resourcesOf(const QString &runtime, const QString &type) const
+    void addTheRest(const operations::Reality &reality)
+    {
+        addStorageStatus(m_report, m_project.aws(), reality);
+        if (m_project.errors.isEmpty()) {
+            checkScheduledWork(m_project.aws(), m_report);
+            if (!m_detail.isQuick)
+                addRoles();
+        } else {
+            m_report.warnings.prepend(m_project.warnings().first());
+        }
+        m_report.problems += m_project.problems;
+    }
+
+    // The owner of a bucket in another account asks for the ARN.
+    void addRoles()
     {
         const config::Configuration &configuration = *m_tree.configuration;
-        QStringList roots =
-            rootsOf(configuration,
-                    *configuration.builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime));
-        std::ranges::stable_partition(roots, [applied = meta::appliedRoots(m_tree.meta)](
-                                                 const QString &root) { return applied.contains(root); });
-        if (type != "instance"_L1)
-            return m_project.aws().volumes(roots.value(0));
-        return m_project.aws().machines(roots.value(0)).transform([](const QList<live::Machine> &machines) {
-            QList<live::Resource> resources;
-            for (const live::Machine &machine : machines)
-                resources.append({machine.id, machine.state, 0, machine.tags, {}});
-            return resources;
+        for (const config::BuilderPtr &builder :
+             configuration.builders.value(config::BuilderClass::Instance)) {
+            const model::AwsRuntime *runtime = aws::runtimeOf(configuration, *builder);
+            const auto declared = runtime ? aws::bootstrapNeeds(configuration, *runtime).access
+                                          : QMap<QString, model::Access>();
+            for (const auto &[profile, access] : declared.asKeyValueRange()) {
+                const auto found = m_project.aws().client(builder->name).and_then([&](const auto &client) {
+                    return client.query(
+                        {u"iam"_s, u"GetInstanceProfile"_s, {{u"InstanceProfileName"_s, profile}}});
+                });
+                if (found)
+                    m_report.roles.insert(
+                        concealed((*found)["GetInstanceProfileResult"_L1]["InstanceProfile"_L1]["Roles"_L1]
+                                          ["member"_L1]["Arn"_L1]
+                                              .text),
+                        access.read + access.write);
+                else
+                    m_report.warnings.append(found.error().message);
+            }
+        }
+    }
+
+    void addDrift(const operations::Reality &reality, Depth depth, bool isWholeProject)
+    {
+        operations::StateReport report =
+            operations::compareState(*m_tree.configuration, m_tree.meta, reality, {});
+        if (depth == Depth::Parts && m_project.errors.isEmpty() && m_report.problems.isEmpty()) {
+            addAccountDrift(report, m_project.aws());
+            for (const QString &reason : std::as_const(report.unavailable))
+                m_report.warnings.append(operations::DriftText::tr("Not checked for drift: %1").arg(reason));
+        }
+        m_report.drift = changedResources(m_project, report.drift);
+        m_report.drift.removeIf([&](const operations::Drift &one) {
+            return !isWholeProject && (one.kind != "instance"_L1 || !m_isStopped.contains(one.name));
         });
     }
 
-    void addUnrecorded()
+    QString concealed(const QString &text) const
     {
-        const auto found = operations::findUnrecorded(*m_tree.configuration, m_tree.meta,
-                                                      std::bind_front(&StatusQuery::resourcesOf, this));
+        return m_tree.configuration->opened ? m_tree.configuration->opened->conceal(text) : text;
+    }
+
+    // A bucket's name can be an encrypted value.
+    void concealSecrets()
+    {
+        for (operations::StorageStatus &storage : m_report.storages) {
+            storage.id = concealed(storage.id);
+            storage.address = concealed(storage.address);
+        }
+        for (operations::Drift &one : m_report.drift)
+            one.detail = concealed(one.detail);
+        for (QStringList *sentences : {&m_report.problems, &m_report.warnings})
+            std::ranges::transform(*sentences, sentences->begin(),
+                                   std::bind_front(&StatusQuery::concealed, this));
+    }
+
+    void addUnrecorded(const Result<QList<operations::Untracked>> &found)
+    {
         // A project that was never applied needs no sign-in for its status.
         if (!found && m_report.problems.isEmpty() && !meta::appliedRoots(m_tree.meta).isEmpty())
             m_report.warnings.append(
@@ -169,7 +246,11 @@ private:
         // Without the backend, what a colleague has added would look like something to delete.
         for (const operations::Untracked &one : found.value_or(QList<operations::Untracked>()))
             m_report.unrecorded.append(
-                {one.id, one.item.kind == aws::instancesKind ? u"instance"_s : u"volume"_s, one.item.name,
+                {one.id,
+                 one.isAddress()                       ? u"address"_s
+                 : one.item.kind == aws::instancesKind ? u"instance"_s
+                                                       : u"volume"_s,
+                 one.item.name,
                  m_project.isDenied ? tr("%1 (%2) has this project's tag, but this checkout has no record of "
                                          "it. Pull to get that.")
                                           .arg(one.id, one.item.name)
@@ -209,17 +290,28 @@ private:
     StatusDetail m_detail;
     const meta::Resources m_resources{m_tree.meta};
     LiveReports m_liveReports{m_project};
-    operations::StatusReport m_report;
+    operations::DeploymentStatus m_report{.read = QDateTime::currentDateTimeUtc()};
     QHash<QString, bool> m_isStopped;
     QMap<model::ItemRef, QString> m_rootVolumes; ///< the IDs
 };
 
 } // namespace
 
-operations::StatusReport instanceStatus(const DeployedProject &project, const QStringList &names,
-                                        StatusDetail detail)
+operations::DeploymentStatus queryStatus(const DeployedProject &project, const QStringList &names,
+                                         StatusDetail detail)
 {
+    if (const auto failed = project.failure())
+        return {.problems = QStringList{tr("The project does not load, so nothing was read.")} + failed->err,
+                .read = QDateTime::currentDateTimeUtc()};
     return StatusQuery(project, detail).run(names);
+}
+
+QList<operations::Drift> listedDrift(const DeployedProject &project)
+{
+    const LoadedTree &tree = project.tree();
+    const operations::Reality reality = askReality(project.aws(), Depth::Listings);
+    return changedResources(project,
+                            operations::compareState(*tree.configuration, tree.meta, reality, {}).drift);
 }
 
 } // namespace csis::runs

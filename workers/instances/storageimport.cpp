@@ -6,9 +6,8 @@
 #include "core/aws/projecttag.h"
 #include "core/meta/resources.h"
 #include "workers/files/system.h"
-#include "workers/instances/statequery.h"
+#include "workers/instances/realityquery.h"
 #include "workers/project/projectedits.h"
-#include "workers/runs/accountcheck.h"
 #include "workers/runs/recordchanges.h"
 #include "workers/runs/say.h"
 #include "workers/runs/target.h"
@@ -49,17 +48,11 @@ Result<live::Resource> findStorage(const LoadedTree &tree, const model::Storage 
     const model::AwsRuntime *runtime = builder ? aws::runtimeOf(configuration, *builder) : nullptr;
     if (!runtime)
         return failure(u"import.refused"_s, tr("Storage '%1' is managed externally.").arg(storage.name));
-    const Result<QProcessEnvironment> environment =
-        environmentForTarget(tree, QProcessEnvironment::systemEnvironment());
     const QString type = builder->traits().capability;
-    const auto found = environment.and_then([&](const QProcessEnvironment &variables) {
-        return verifyAccount(tree, *runtime, {builder->name}, variables).and_then([&](const QString &) {
-            return plausible.match(id).hasMatch()
-                       ? askStorage(configuration, {storage.name, builder->name, runtime->name, type, id, id},
-                                    variables)
-                       : std::nullopt;
-        });
-    });
+    AwsView aws(tree);
+    const auto found = plausible.match(id).hasMatch()
+                           ? askStorage(aws, {storage.name, builder->name, runtime->name, type, id, id})
+                           : std::nullopt;
     if (!found)
         return std::unexpected(found.error());
     return found->transform([](const live::Resource &one) { return Result<live::Resource>(one); })

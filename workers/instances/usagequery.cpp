@@ -49,7 +49,7 @@ Result<overview::HourlyUse> metricsOf(const cloud::AwsClient &client, const over
 
 } // namespace
 
-overview::UsageReport queryUsage(const DeployedProject &project, const operations::StatusReport &status,
+overview::UsageReport queryUsage(const DeployedProject &project, const operations::DeploymentStatus &status,
                                  const cost::PriceBook &prices, const QStringList &names)
 {
     constexpr int parallelRequests = 4;

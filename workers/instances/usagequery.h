@@ -11,7 +11,7 @@ namespace csis::runs {
 
 /// Asks CloudWatch how the named items, or all, were used. The user's cache keeps the answers, so that it
 /// asks only for the new hours of each, and at most every quarter of an hour. `status` is what EC2 reports.
-overview::UsageReport queryUsage(const DeployedProject &project, const operations::StatusReport &status,
+overview::UsageReport queryUsage(const DeployedProject &project, const operations::DeploymentStatus &status,
                                  const cost::PriceBook &prices, const QStringList &names);
 
 } // namespace csis::runs

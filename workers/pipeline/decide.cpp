@@ -145,7 +145,10 @@ bool settleRemovals(Checkout &checkout, const Observed &seen, Decisions &decisio
     if (checkout.request.plans() && session.goesOn()) {
         if (!session.goesOn(takeOverLeftovers(checkout, seen, decisions)))
             return false;
-        for (const events::Note &note : findLeftParts(checkout, seen, decisions.options))
+        for (const events::Note &note :
+             findLeftParts(checkout, seen, decisions.options,
+                           decisions.drift && std::ranges::any_of(decisions.drift->unrecordedResources,
+                                                                  &operations::Untracked::isAddress)))
             session.sendNote(note);
     }
     return session.goesOn();

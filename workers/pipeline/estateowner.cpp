@@ -7,6 +7,7 @@
 #include "core/lifecycle/projectuuid.h"
 #include "core/lifecycle/removals.h"
 #include "core/live/resources.h"
+#include "core/meta/applied.h"
 #include "core/stateless/markers.h"
 #include "core/terraform/backendstateless.h"
 #include "workers/cloud/requests.h"

@@ -106,8 +106,8 @@ StageResult takeOverDeclared(const Checkout &checkout, const Observation &seen, 
     if (named.isEmpty() && (!request.asksForNames || knowsOfNone))
         return StageResult::Done;
     const auto untracked = process::aside([&] {
-        return askUntracked(*checkout.tree().configuration, checkout.meta(),
-                            itemsToCreate(checkout, seen.emission.roots), checkout.environment());
+        return askUntracked(checkout.tree(), itemsToCreate(checkout, seen.emission.roots),
+                            checkout.environment());
     });
     if (!untracked)
         return named.isEmpty() ? StageResult::Done : checkout.session.report(untracked.error());
@@ -168,7 +168,8 @@ void discardUndeclared(const Checkout &checkout, Decisions &decisions, QStringLi
                      }).value_or(QList<operations::Untracked>());
     for (const operations::Untracked &found : std::as_const(unrecorded)) {
         const QString root = rootThatDeletes(checkout.emitted(), found);
-        if (root.isEmpty() || checkout.emitted().item(found.item) || !checkout.request.covers(found.item))
+        if (root.isEmpty() || found.isAddress() || checkout.emitted().item(found.item) ||
+            !checkout.request.covers(found.item))
             continue;
         const model::RemovalRequest *request = aws::requestFor(checkout.emitted(), found.item.kind, found.id);
         const QString prompt =

@@ -55,6 +55,9 @@ public:
     {
     }
 
+    /// For a sign of an unfinished apply that no record has.
+    void lookEverywhere() { m_isThorough = true; }
+
     void ofInstances()
     {
         const QMap<QString, QString> ids = instanceIds();
@@ -489,7 +492,7 @@ const model::AwsRuntime *searchedRuntime(const Checkout &checkout, const Observa
 } // namespace
 
 QList<events::Note> findLeftParts(const Checkout &checkout, const Observation &seen,
-                                  lifecycle::RunOptions &options)
+                                  lifecycle::RunOptions &options, bool hasLeftAddress)
 {
     const pending::PendingChanges pending =
         pending::pendingChanges(checkout.emitted(), checkout.meta(), {&options});
@@ -500,6 +503,8 @@ QList<events::Note> findLeftParts(const Checkout &checkout, const Observation &s
         if (!runtime)
             return;
         PartSearch parts(checkout, seen, options.leftovers, builder, *runtime, pending);
+        if (hasLeftAddress && kind == aws::instancesKind)
+            parts.lookEverywhere();
         process::aside([&] {
             (parts.*findParts)();
             return true;

@@ -10,6 +10,6 @@ namespace csis::runs {
 /// policies, access points, mount targets and security groups. None holds data, so none needs a question of
 /// its own. Returns the notes for the user.
 QList<events::Note> findLeftParts(const Checkout &checkout, const Observation &seen,
-                                  lifecycle::RunOptions &options);
+                                  lifecycle::RunOptions &options, bool hasLeftAddress);
 
 } // namespace csis::runs

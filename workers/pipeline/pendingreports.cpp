@@ -4,13 +4,10 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
-#include "core/aws/instanceroot.h"
-#include "core/aws/place.h"
 #include "core/meta/resources.h"
 #include "core/pending/changetext.h"
 #include "core/pending/forecaster.h"
 #include "core/pending/rowtext.h"
-#include "workers/cloud/openedports.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/snapshots.h"
@@ -85,36 +82,18 @@ QList<events::PendingItem> driftForecast(const Checkout &checkout, const Observa
         .items;
 }
 
-// Only instances that wait for their storages are planned after the approval. If AWS does not answer here,
-// their plan asks again.
-QList<events::PendingItem> portForecast(const Checkout &checkout, const Decisions &decisions)
+// Only instances that wait for their storages are planned after the approval.
+QList<events::PendingItem> portForecast(const Decisions &decisions)
 {
     QList<events::PendingItem> items;
-    if (!checkout.request.stateQuery || !std::ranges::contains(decisions.forecast.changes.items,
-                                                               aws::storagesKind, &events::PendingItem::kind))
+    if (!decisions.drift || !std::ranges::contains(decisions.forecast.changes.items, aws::storagesKind,
+                                                   &events::PendingItem::kind))
         return items;
-    const meta::Resources records(checkout.meta());
-    for (const aws::InstanceOwner &owner : aws::instanceOwners(checkout.emitted())) {
-        const model::AwsRuntime *runtime = aws::runtimeOf(checkout.emitted(), *owner.builder);
-        QStringList ids;
-        QStringList applied;
-        for (const model::Instance *instance : owner.instances) {
-            ids.append(meta::instanceId(checkout.meta(), instance->name));
-            applied += entriesOfListValue(records.find(instance->kind, instance->name)
-                                              .settings.value(model::internalPortsKey.toString()));
-        }
-        if (!runtime || ids.join(QString()).isEmpty() ||
-            !decisions.forecast.roots.contains(owner.builder->name))
-            continue;
-        // What the last apply opened was not opened in AWS, even if the YAML no longer has it.
-        aws::RuntimeView known = aws::viewOf(*runtime);
-        known.internalPorts += model::portRanges(applied);
-        const auto ports = process::aside([&] {
-            return checkout.clientOf(*runtime).and_then(
-                [&](const cloud::AwsClient &client) { return cloud::openedPorts(client, ids, known); });
-        });
-        events::PendingItem shared{owner.builder->name, {}, owner.builder->name};
-        for (const QString &port : ports.value_or(QStringList()))
+    for (const QString &root : decisions.forecast.roots) {
+        events::PendingItem shared{root, {}, root};
+        QStringList ports = decisions.drift->valuesInAws.value({{}, root}).openedPorts;
+        ports.removeDuplicates();
+        for (const QString &port : std::as_const(ports))
             shared.settings.append({events::openedPortKey, port, unsetValue});
         if (!shared.settings.isEmpty())
             items.append(shared);
@@ -155,8 +134,7 @@ void sendForecast(const Checkout &checkout, const Observation &seen, Decisions &
     for (const QString &root : std::as_const(decisions.forecast.roots))
         decisions.forecast.digests.insert(root,
                                           forecastDigest(checkout.tree(), decisions.forecast.changes, root));
-    decisions.forecast.changes.drift =
-        driftForecast(checkout, seen, decisions) + portForecast(checkout, decisions);
+    decisions.forecast.changes.drift = driftForecast(checkout, seen, decisions) + portForecast(decisions);
     for (QList<events::PendingItem> *items :
          {&decisions.forecast.changes.items, &decisions.forecast.changes.drift}) {
         for (events::PendingItem &item : *items) {

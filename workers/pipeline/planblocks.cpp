@@ -23,11 +23,9 @@ QList<gate::Block> duplicateBlocks(const RootInputs &inputs, const QString &acco
     if (created.isEmpty())
         return {};
     const Result<QList<operations::Untracked>> untracked =
-        account.isEmpty() ? failure(u"account.unknown"_s, tr("the AWS account is not confirmed"))
-                          : process::aside([&] {
-                                return askUntracked(*inputs.tree.configuration, inputs.tree.meta, created,
-                                                    inputs.environment);
-                            });
+        account.isEmpty()
+            ? failure(u"account.unknown"_s, tr("the AWS account is not confirmed"))
+            : process::aside([&] { return askUntracked(inputs.tree, created, inputs.environment); });
     if (!untracked) {
         inputs.session.note(Notice::LeftoversUnchecked,
                             tr("%1 was not checked for resources that an interrupted apply left: %2")

@@ -184,7 +184,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
                       {Remedies::replace(names.size() == 1 ? names.first() : u"NAME"_s)}}),
             {.arguments = {{u"instances"_s, names.join(u", "_s)}},
              .advice = {{}, {Remedies::replace(names.first())}}});
-    for (const events::Note &note : checks().backupNotes())
+    for (const events::Note &note : checks().backupNotes() + checks().addressNotes())
         m_session.sendNote(note);
     for (const QString &note : operations::foreignTagNotes(m_gatedPlan, m_checkout.meta()))
         m_session.note(Notice::ForeignTags, note);
@@ -198,6 +198,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = checks().policyTagBlocks();
     blocks += checks().otherResourceBlocks(m_decided.removals) + checks().unimportedBlocks() +
               checks().startBlocks() + checks().formatBlocks() + checks().homeBlocks() +
+              checks().addressBlocks() +
               checks().restorationBlocks(m_decided.options.restoredUsers) +
               missingRoleBlocks(m_checkout.inputsOf(m_root), m_gatedPlan.resources, m_applied.promisedRoles,
                                 m_needsPromisedRole);

@@ -2,23 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/pipeline/remains.h"
 #include "core/base/remedies.h"
-#include "workers/files/system.h"
 
 #include "core/aws/bootstraproot.h"
+#include "core/aws/directssh.h"
 #include "core/aws/projecttag.h"
 #include "core/aws/serviceroles.h"
 #include "core/aws/storageroot.h"
 #include "core/config/runtimes.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/moves.h"
+#include "core/lifecycle/removals.h"
 #include "core/operations/reality.h"
-#include "workers/cloud/accounts.h"
 #include "workers/cloud/leftovers.h"
 #include "workers/cloud/pricelist.h"
-#include "workers/runs/accountcheck.h"
-#include "workers/runs/machines.h"
 #include "workers/runs/say.h"
-#include "workers/runs/target.h"
 
 using namespace Qt::StringLiterals;
 
@@ -79,26 +76,18 @@ cost::ItemCost costOf(const cloud::Leftover &resource, const cost::PriceTable &p
 
 } // namespace
 
-Remains findRemains(const LoadedTree &tree, bool withRoles)
+Remains findRemains(AwsView &view, bool withRoles)
 {
+    const LoadedTree &tree = view.tree();
     Remains remains;
     const cost::PriceBook prices = cloud::cachedPrices();
-    const config::ConfigurationPtr configuration = configurationForTarget(tree);
-    const auto environment = environmentForTarget(tree, QProcessEnvironment::systemEnvironment());
     for (const model::AwsRuntime *runtime : config::awsRuntimes(*tree.configuration)) {
-        const auto &signIn =
-            *configuration->builderAs<model::AwsRuntime>(config::BuilderClass::Runtime, runtime->name);
-        const auto client =
-            environment
-                .and_then([&](const QProcessEnvironment &variables) {
-                    return verifyAccount(tree, signIn, rootsOf(*configuration, signIn), variables);
-                })
-                .and_then([&](const QString &) { return cloud::clientOf(signIn, *environment); });
+        const Result<cloud::AccountView *> account = view.accountOfRuntime(runtime->name);
         cloud::LeftoverQuery query = leftoverQueryOf(tree, *runtime);
         if (!withRoles)
             query.roles = query.profiles = {};
-        const cloud::Leftovers found =
-            client ? cloud::findLeftovers(*client, query) : cloud::Leftovers{{}, {client.error().message}};
+        const cloud::Leftovers found = account ? cloud::findLeftovers(**account, query)
+                                               : cloud::Leftovers{{}, {account.error().message}};
         remains.problems += found.problems;
         for (const cloud::Leftover &resource : found.resources) {
             if (!remains.estimate.find({{}, resource.id})) {
@@ -115,7 +104,7 @@ Remains findRemains(const LoadedTree &tree, bool withRoles)
         if (query.fileSystems)
             remains.notes.append(tr("Not checked: recovery points of file systems in AWS Backup."));
     }
-    if (!configuration->settings.config.csisConfigTag)
+    if (!tree.configuration->settings.config.csisConfigTag)
         remains.notes.append(tr("Without `csis_config_tag`, an instance or a storage that meta-state does "
                                 "not record cannot be found."));
     remains.notes.removeDuplicates();
@@ -123,11 +112,9 @@ Remains findRemains(const LoadedTree &tree, bool withRoles)
     return remains;
 }
 
-void addBilledResources(const TreeOptions &options, operations::DeploymentStatus &status)
+void addBilledResources(AwsView &view, operations::DeploymentStatus &status)
 {
-    const Result<LoadedTree> tree = loadTree(options, files::SystemClock().now());
-    if (loadFailure(tree))
-        return;
+    const LoadedTree *tree = &view.tree();
     const auto conceal = [&opened = tree->configuration->opened](const QString &text) {
         return opened ? opened->conceal(text) : text;
     };
@@ -136,8 +123,10 @@ void addBilledResources(const TreeOptions &options, operations::DeploymentStatus
         listed << instance.id;
     for (const operations::StorageStatus &storage : std::as_const(status.storages))
         listed << storage.id << storage.address;
+    for (const model::ItemRef &item : lifecycle::deployedItems(tree->meta))
+        listed << meta::Resources(tree->meta).find(item.kind, item.name).parts.value(aws::sshAddressPart);
 
-    const Remains remains = findRemains(*tree, false); // roles are free, and each takes two requests
+    const Remains remains = findRemains(view, false); // roles are free, and each takes two requests
     QList<operations::BilledResource> &billed = status.billed.emplace();
     for (qsizetype i = 0; i < remains.resources.size(); ++i) {
         const cloud::Leftover &resource = remains.resources[i];

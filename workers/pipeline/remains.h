@@ -5,7 +5,7 @@
 #include "core/cost/estimate.h"
 #include "core/operations/deployment.h"
 #include "workers/cloud/leftovers.h"
-#include "workers/runs/tree.h"
+#include "workers/instances/awsview.h"
 
 namespace csis::runs {
 
@@ -19,9 +19,9 @@ struct Remains
 };
 
 /// Asks each runtime's account.
-Remains findRemains(const LoadedTree &tree, bool withRoles = true);
+Remains findRemains(AwsView &view, bool withRoles = true);
 
 /// Sets `status.billed` to what remains besides the instances and storages that `status` lists.
-void addBilledResources(const TreeOptions &options, operations::DeploymentStatus &status);
+void addBilledResources(AwsView &view, operations::DeploymentStatus &status);
 
 } // namespace csis::runs

@@ -69,7 +69,10 @@ Result<void> Shutdown::run()
                 status.and_then([&] { return process::aside([&] { return emptyStateBuckets(*runtime); }); })
                     .and_then(remove);
     }
-    Remains &remains = m_remains.emplace(process::aside([this] { return findRemains(m_tree); }));
+    Remains &remains = m_remains.emplace(process::aside([this] {
+        AwsView view(m_tree);
+        return findRemains(view);
+    }));
     for (cost::ItemCost &item : remains.estimate.items) {
         item.item.name = conceal(item.item.name);
         item.title = conceal(item.title);

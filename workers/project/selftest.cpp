@@ -449,8 +449,10 @@ Result<void> SelfTest::checkNothingIsLeft() const
     const cloud::LeftoverQuery query{
         isOurs, {m_project.dataBucket(), m_project.stateBucket()}, m_project.roles(), {m_project.role()}};
     return process::aside([&] {
-               return client().transform(
-                   [&](const cloud::AwsClient &aws) { return cloud::findLeftovers(aws, query); });
+               return client().transform([&](const cloud::AwsClient &aws) {
+                   cloud::AccountView account(aws);
+                   return cloud::findLeftovers(account, query);
+               });
            })
         .and_then([](const cloud::Leftovers &found) -> Result<void> {
             if (!found.problems.isEmpty())

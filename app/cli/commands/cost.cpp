@@ -6,6 +6,7 @@
 #include "app/cli/table.h"
 #include "core/cost/costtext.h"
 #include "core/lifecycle/removals.h"
+#include "core/operations/drifttext.h"
 #include "core/overview/savings.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/system.h"
@@ -87,7 +88,7 @@ QStringList estimateLines(const cost::Estimate &estimate)
 /// What EC2 and CloudWatch report about the deployed items.
 struct Measurement
 {
-    operations::StatusReport status;
+    operations::DeploymentStatus status;
     overview::UsageReport usage;
 
     cost::Reported reported() const
@@ -113,14 +114,6 @@ struct Measurement
         if (!usage.problem.isEmpty() && !usage.isDenied)
             all.append(tr("Cannot read the usage from CloudWatch: %1").arg(usage.problem));
         return all;
-    }
-
-    overview::Summary summary(const runs::DeployedProject &project) const
-    {
-        operations::DeploymentStatus deployment;
-        deployment.instances = status.instances;
-        deployment.changes = status.changes;
-        return summaryOf(project, deployment, usage);
     }
 };
 
@@ -177,13 +170,14 @@ public:
         const Result<cloud::BudgetReport> budget = runs::readSpending(*tree);
         const auto [limit, spent] = budget.value_or(cloud::BudgetReport());
         const std::optional<overview::Summary> summary =
-            m_soFar ? std::optional(measured.summary(*project)) : std::nullopt;
+            m_soFar ? std::optional(summaryOf(*project, measured.status, measured.usage)) : std::nullopt;
         const QList<overview::Attention> advice =
             summary ? overview::findSavings(summary->facts, summary->rows) : QList<overview::Attention>();
         if (global.json) {
             QJsonObject json = estimateJson(estimate);
             json.insert("exit"_L1, code);
             json.insert("problems"_L1, QJsonArray::fromStringList(update.problems + measured.problems()));
+            json.insert("drift"_L1, toJson(measured.status).value("drift"_L1));
             json.insert("account_spent"_L1, roundedOrNull(spent));
             json.insert("account_budget"_L1, budget ? limit : QJsonValue());
             if (summary) {
@@ -203,8 +197,7 @@ public:
         QStringList lines = estimateLines(estimate)
                             << CostText::spending(spent, limit) +
                                    (budget ? QString() : QString(u' ' + budget.error().message));
-        for (const operations::ResizedItem &one : measured.status.resized)
-            lines << one.text();
+        lines << operations::DriftText::inStatus(measured.status);
         if (measured.usage.isDenied)
             lines << tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
                          .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
@@ -231,7 +224,8 @@ private:
     {
         if (!m_soFar && lifecycle::deployedItems(project.tree().meta).isEmpty())
             return {};
-        const operations::StatusReport status = runs::instanceStatus(project, m_instances, {.isQuick = true});
+        const operations::DeploymentStatus status =
+            runs::queryStatus(project, m_instances, {.isQuick = true});
         return {status, runs::queryUsage(project, status, prices, m_instances)};
     }
 

@@ -4,9 +4,9 @@
 #include "app/cli/console.h"
 #include "app/cli/overviewoutput.h"
 #include "app/cli/table.h"
+#include "core/operations/drifttext.h"
 #include "core/overview/overviewtext.h"
 #include "core/pending/changetext.h"
-#include "workers/instances/deploymentquery.h"
 #include "workers/instances/instancefinder.h"
 #include "workers/instances/statusquery.h"
 #include "workers/pipeline/remains.h"
@@ -92,11 +92,9 @@ QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resourc
     return lines;
 }
 
-QStringList exceptionLines(const auto &status)
+QStringList exceptionLines(const operations::DeploymentStatus &status)
 {
-    QStringList lines;
-    for (const operations::ResizedItem &one : status.resized)
-        lines << one.text();
+    QStringList lines = operations::DriftText::inStatus(status);
     if (status.isShutDown)
         lines << tr("This project was shut down with `destroy`. To create its resources again, run `%1`.")
                      .arg(process::hints().command({u"apply"_s, u"--redeploy"_s}));
@@ -159,22 +157,6 @@ QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, boo
     return json;
 }
 
-operations::DeploymentStatus asDeployment(const operations::StatusReport &report)
-{
-    return {.instances = report.instances,
-            .storages = {},
-            .appliedElsewhere = report.appliedElsewhere,
-            .problems = report.problems,
-            .read = QDateTime::currentDateTimeUtc(),
-            .warnings = report.warnings,
-            .changes = report.changes,
-            .unrecorded = report.unrecorded,
-            .age = report.age,
-            .resized = report.resized,
-            .isShutDown = report.isShutDown,
-            .needsSignIn = report.needsSignIn};
-}
-
 QStringList deploymentLines(const overview::Summary &summary)
 {
     const operations::DeploymentStatus &status = summary.facts.status;
@@ -226,7 +208,7 @@ public:
     {
         options.list("instances", m_names, "Names, host names or aliases (default: all instances)")
             .namesInstance();
-        options.flag("--all", m_all,
+        options.flag("--all", m_detail.isWhole,
                      "Also show addresses, storages, snapshots and what other checkouts applied");
         options
             .flag("--billed", m_billed,
@@ -234,22 +216,23 @@ public:
             .needs("--all");
         options.flag("--logins", m_detail.asksInstances,
                      "Ask each running instance who is logged in, and for a new report");
-        options.flag("--quick", m_detail.isQuick,
-                     "Leave out the roles and the reasons of idle stops, which take a request each");
+        options.flag(
+            "--quick", m_detail.isQuick,
+            "Leave out what takes a request each, such as roles, schedules and the reasons of idle stops");
     }
 
     QString validate(const GlobalOptions &) const override
     {
-        return m_all && !m_names.isEmpty() ? tr("status --all takes no names.") : QString();
+        return m_detail.isWhole && !m_names.isEmpty() ? tr("status --all takes no names.") : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
         const runs::DeployedProject &project = deployed(global);
-        if (m_all) {
-            operations::DeploymentStatus status = runs::queryDeployment(project, m_detail);
-            if (m_billed && project.errors.isEmpty())
-                runs::addBilledResources(project.options, status);
+        if (m_detail.isWhole) {
+            operations::DeploymentStatus status = runs::queryStatus(project, {}, m_detail);
+            if (m_billed && project.errors.isEmpty() && !project.failure())
+                runs::addBilledResources(project.aws(), status);
             const overview::Summary summary = summaryOf(project, status);
             return printStatus(global, withOverview(toJson(status), summary, true), deploymentLines(summary),
                                status.problems);
@@ -257,12 +240,13 @@ public:
         if (const auto failed = project.failure())
             return tell(global, *failed);
         const runs::LoadedTree *tree = &project.tree();
-        operations::StatusReport report = runs::instanceStatus(project, m_names, m_detail);
+        operations::DeploymentStatus report = runs::queryStatus(project, m_names, m_detail);
         report.warnings << project.warnings();
-        report.age = project.age;
-        const overview::Summary summary = summaryOf(project, asDeployment(report));
+        const overview::Summary summary = summaryOf(project, report);
+        QJsonObject json = toJson(report);
+        json.remove("storages"_L1); // they were not asked for
         const int code = printStatus(
-            global, withOverview(toJson(report), summary, m_names.isEmpty()),
+            global, withOverview(json, summary, m_names.isEmpty()),
             instanceTable(summary, false) + (m_names.isEmpty() ? overviewLines(summary) : QStringList()) +
                 exceptionLines(report) + changeLines(report.changes) + unrecordedLines(report.unrecorded) +
                 (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
@@ -278,7 +262,6 @@ public:
 
 private:
     QStringList m_names;
-    bool m_all = false;
     bool m_billed = false;
     runs::StatusDetail m_detail;
 };
