@@ -429,9 +429,13 @@ QList<gate::Attribute> ReviewText::relevantAttributes(const ResourceChange &chan
 QStringList ReviewText::skipped(const Review &review)
 {
     using enum events::Skipped::What;
+    const bool hasStorageRow =
+        std::ranges::any_of(review.rows, [](const ChangeRow &row) { return row.item.kind == "storages"_L1; });
     QMap<events::Skipped::What, QStringList> names;
     for (const events::Skipped &one : review.skipped) {
-        const QString storages = one.what == Plan ? tr("unchanged storages") : tr("changed storages");
+        const QString storages = !hasStorageRow     ? tr("storages")
+                                 : one.what == Plan ? tr("other storages")
+                                                    : tr("changed storages");
         names[one.what].append(!review.isSingleFile            ? one.root
                                : one.lifecycle == "storage"_L1 ? storages
                                                                : tr("instances"));

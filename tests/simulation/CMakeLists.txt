@@ -17,3 +17,4 @@ csis_test(simulated_passes SIMULATED SOURCES tst_passes.cpp TIMEOUT 1200 LABELS 
 csis_test(simulated_former_users SIMULATED SOURCES tst_formerusers.cpp LABELS slow)
 csis_test(simulated_revocations SIMULATED SOURCES tst_revocations.cpp TIMEOUT 900 LABELS slow second-pass COST 220)
 csis_test(simulated_end_of_term SIMULATED SOURCES tst_endofterm.cpp LABELS slow)
+csis_test(simulated_shortcuts SIMULATED SOURCES tst_shortcuts.cpp LABELS slow)

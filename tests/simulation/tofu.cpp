@@ -93,6 +93,15 @@ bool isWithin(const QString &address, const QString &prefix)
     return address == prefix || address.startsWith(prefix + u'.') || address.startsWith(prefix + u'[');
 }
 
+// The ID of a parameter is its name, from which a run tells whether it is still declared.
+QJsonObject attributesOf(const ConfiguredResource &resource, const QJsonObject &before)
+{
+    QJsonObject after = plannedAttributes(resource, before);
+    if (resource.type == "aws_ssm_parameter"_L1 && before.isEmpty())
+        after.insert(u"id", after.value(u"name"));
+    return after;
+}
+
 /// Compares the root module in the current directory with its refreshed state.
 class Planner
 {
@@ -188,11 +197,11 @@ private:
         if (resource.isData)
             return readDataSource(resource);
         const QJsonObject before = m_prior.take(resource.address);
-        QJsonObject after = plannedAttributes(resource, before);
+        QJsonObject after = attributesOf(resource, before);
         const QStringList causes = forcesReplacement(resource.type, before, after);
         if (!before.isEmpty() &&
             (!causes.isEmpty() || m_arguments.contains(u"-replace="_s + resource.address))) {
-            after = plannedAttributes(resource, {});
+            after = attributesOf(resource, {});
             m_changes.append(change(resource.address, {u"delete"_s, u"create"_s}, before, after, causes));
         } else {
             m_changes.append(change(resource.address,

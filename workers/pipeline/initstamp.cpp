@@ -23,6 +23,7 @@ QString matchesIn(const QString &path, const QRegularExpression &pattern)
     return found;
 }
 
+// The first line leaves out the names of the module calls.
 QByteArray initStamp(const process::Command &init, const ProjectPaths &paths)
 {
     static const QRegularExpression declarations(
@@ -37,7 +38,8 @@ QByteArray initStamp(const process::Command &init, const ProjectPaths &paths)
             facts.append(name + u'=' + init.environment.value(name));
     }
     for (const QString &path : planInputs(init.folder))
-        facts.append(path.endsWith(".hcl"_L1) ? sha256Hex(contentsOf(path)) : matchesIn(path, declarations));
+        facts += path.endsWith(".hcl"_L1) ? QStringList{sha256Hex(contentsOf(path))}
+                                          : matchesIn(path, declarations).split(u'\n');
     // Providers are links into a cache, which may have been cleared.
     QDirIterator providers(init.folder + u"/.terraform/providers"_s, QDir::Files,
                            QDirIterator::Subdirectories | QDirIterator::FollowSymlinks);
@@ -45,10 +47,17 @@ QByteArray initStamp(const process::Command &init, const ProjectPaths &paths)
         if (const QFileInfo file = providers.nextFileInfo(); file.isExecutable())
             facts.append(file.filePath());
     }
-    facts.removeAll(QString());
+    facts.removeIf([](const QString &fact) {
+        return fact.isEmpty() || fact.startsWith("resource \"terraform_data\""_L1);
+    });
     facts.replaceInStrings(paths.used, paths.original);
+    const QString whole = sha256Hex(facts.join(u'\n').toUtf8());
+    facts.removeIf([](const QString &fact) { return fact.startsWith("module "_L1); });
+    for (QString &fact : facts)
+        fact = fact.simplified(); // the alignment of `source` follows its neighbors
+    facts.removeDuplicates();
     facts.sort();
-    return sha256Hex(facts.join(u'\n').toUtf8()).toLatin1();
+    return QString(sha256Hex(facts.join(u'\n').toUtf8()) + u'\n' + whole).toLatin1();
 }
 
 QString requiredProviders(const QString &folder)
@@ -66,6 +75,12 @@ QString requiredProviders(const QString &folder)
 bool isInitialized(const process::Command &init, const ProjectPaths &paths)
 {
     return contentsOf(init.folder + initStampFile) == initStamp(init, paths);
+}
+
+bool lacksOnlyModuleCalls(const process::Command &init, const ProjectPaths &paths)
+{
+    return contentsOf(init.folder + initStampFile).split('\n').first() ==
+           initStamp(init, paths).split('\n').first();
 }
 
 void markInitialized(const process::Command &init, const ProjectPaths &paths)

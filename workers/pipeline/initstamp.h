@@ -20,6 +20,8 @@ inline constexpr QLatin1StringView initStampFile{"/.terraform/csis-init"};
 /// Whether `init` last ran in its folder with the same program, providers, modules and backend as it would
 /// now.
 bool isInitialized(const process::Command &init, const ProjectPaths &paths);
+/// Whether it differs only in calls of the same modules. Then `get` will do, which reads no provider.
+bool lacksOnlyModuleCalls(const process::Command &init, const ProjectPaths &paths);
 void markInitialized(const process::Command &init, const ProjectPaths &paths);
 /// Makes the next run initialize again, in case a failure came from something that the stamp does not cover.
 void forgetInitialized(const QString &folder);

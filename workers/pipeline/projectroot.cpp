@@ -25,6 +25,7 @@
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/pipeline/stateexpectation.h"
+#include "workers/providers/rootreader.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
 #include "workers/team/lockblock.h"
@@ -43,9 +44,85 @@ ProjectRoot::ProjectRoot(Checkout &checkout, const Decided &decided, const Plann
                          Applied &applied, Approvals &approvals, TestedProvider &provider, QString sibling)
     : ReviewedRun(checkout, planned.deferred), m_decided(decided), m_applied(applied), m_approvals(approvals),
       m_provider(provider), m_root(*planned.root), m_sibling(std::move(sibling)),
-      m_recorder(checkout, decided.observed, decided, m_root), m_termination(checkout.inputsOf(m_root)),
-      m_registrations(checkout.inputsOf(m_root), decided.emission)
+      m_recorder(checkout, decided.observed, decided, m_root),
+      m_shortcuts(checkout.inputsOf(m_root), decided.emission, approvals.accountOf(m_root.runtime)),
+      m_termination(checkout.inputsOf(m_root)), m_registrations(checkout.inputsOf(m_root), decided.emission)
 {
+}
+
+bool ProjectRoot::canApplyBesideOthers() const
+{
+    return m_root.mayApply && m_shortcuts.isRoutine() && m_pass.postponed.isEmpty();
+}
+
+std::optional<QByteArray> ProjectRoot::currentState() const
+{
+    if (const auto &backend = m_recorder.backend().backend())
+        return backend->lastState();
+    return providers::localState({{}, {}, folder(), m_checkout.environment()});
+}
+
+// Whether the observation found no drift, and still holds.
+bool ProjectRoot::isVerified() const
+{
+    using namespace std::chrono_literals;
+    const RunRequest &request = m_checkout.request;
+    // An approval file holds a plan that was refreshed.
+    return request.applies() && !request.plansEverything && !request.approved && !request.upgradeProviders &&
+           m_decided.options.allowedChanges.isEmpty() && m_decided.drift &&
+           m_decided.drift->verifiedRoots.contains(name()) && m_session.clock.durationElapsed() < 10min &&
+           !m_session.stepFailed && !m_decided.observed.followsKilledApply &&
+           m_applied.changedOutsidePlans.isEmpty() &&
+           !std::ranges::contains(m_decided.losses, name(), &lifecycle::AccessLoss::root);
+}
+
+void ProjectRoot::findShortcut(const std::list<ProjectRoot> &others)
+{
+    const auto plan = std::ranges::find(m_steps.steps, StepKind::Plan, &PlannedStep::kind);
+    if (!m_checkout.request.applies() || status() != Status::Ok || plan == m_steps.steps.end() ||
+        !m_pass.postponed.isEmpty())
+        return;
+    QByteArrayList outputs;
+    for (const ProjectRoot &other : others) {
+        if (!m_root.dependsOn.contains(other.name()) || other.status() != Status::Ok ||
+            !other.m_shortcuts.isRoutine())
+            continue;
+        if (const std::optional<QByteArray> state = other.currentState())
+            outputs.append(SyncStamp::digestOfOutputs(*state));
+    }
+    if (outputs.size() != m_root.dependsOn.size())
+        return;
+    process::Command command = plan->process;
+    command.folder = folder();
+    m_shortcuts.noteInputs(command, outputs);
+    const std::optional<QByteArray> state = currentState();
+    if (!state || !isVerified())
+        return;
+    // Recording an empty plan also shares the account, the project's UUID and the commit.
+    const Observation &seen = m_decided.observed;
+    const bool hasWork =
+        std::ranges::contains(m_decided.forecast.changes.items, name(), &events::PendingItem::root) ||
+        !m_decided.accounts.isEmpty() || !seen.newUuid.isEmpty() ||
+        m_recorder.backend().hasPendingRecords(seen.commit);
+    m_shortcut = m_shortcuts.find(*state, hasWork);
+}
+
+void ProjectRoot::takeShortcut()
+{
+    if (!m_shortcut || status() != Status::Ok)
+        return;
+    m_session.events.send(events::Skipped{name(), m_root.lifecycle, *m_shortcut});
+    if (needsPlan())
+        return;
+    skipRest(tr("nothing has changed, and no drift was found"));
+    m_gatedPlan = m_shortcuts.emptyPlan();
+    sendNotesOfPlan();
+    // Without a change, a missing role is only a warning.
+    if (std::ranges::none_of(m_decided.observed.readiness, [this](const AccountReadiness &account) {
+            return account.runtime == m_root.runtime && account.roles && account.roles->absent.isEmpty();
+        }))
+        missingRoleBlocks(m_checkout.inputsOf(m_root), m_gatedPlan.resources, m_applied.promisedRoles,
+                          m_needsPromisedRole);
 }
 
 Result<QString> ProjectRoot::workingCopy(const PlannedStep &step)
@@ -93,6 +170,15 @@ Result<void> ProjectRoot::beforeStep(PlannedStep &step)
             return isolated;
     }
     m_pass.adapt(step);
+    if (step.kind == StepKind::Plan && m_shortcut)
+        step.process.arguments.append(u"-refresh=false"_s);
+    if (const RunRequest &request = m_checkout.request;
+        step.kind == StepKind::Init && step.process.arguments.startsWith(u"init"_s) &&
+        !request.upgradeProviders && !request.isSpeculative() && !request.migrateState.contains(name()) &&
+        lacksOnlyModuleCalls(step.process, {request.root, request.project()}))
+        step.process.arguments = {u"get"_s};
+    if (step.kind == StepKind::Apply || step.kind == StepKind::Transition || step.kind == StepKind::Unmount)
+        SyncStamp::remove(folder());
     if (step.kind == StepKind::Plan && !m_pass.postponed.isEmpty() &&
         lifecycle::itemKindOf(m_root) == aws::instancesKind) {
         if (Result<void> added = files::addUntilNextRefresh(
@@ -163,18 +249,8 @@ QList<gate::Block> ProjectRoot::duplicates() const
                            checks().createdItems());
 }
 
-QList<gate::Block> ProjectRoot::reviewPlan()
+void ProjectRoot::sendNotesOfPlan() const
 {
-    const QList<gate::Block> claimed = m_registrations.review(m_gatedPlan, m_gate.sideEffects);
-    m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
-    if (m_outcome) // the teardown of ephemeral instances
-        return {};
-
-    gate::PlanTerms terms = checks().policyChanges();
-    if (hasChanges())
-        terms.insert(approvalTerms().value_or(gate::PlanTerms()));
-
-    setReviewedPlan(terms);
     if (const QStringList names = checks().unencryptedInstances(); !names.isEmpty())
         m_session.note(
             Notice::UnencryptedRoot,
@@ -190,6 +266,21 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         m_session.note(Notice::ForeignTags, note);
     for (const events::Note &note : operations::lostRootTagNotes(m_gatedPlan))
         m_session.sendNote(note);
+}
+
+QList<gate::Block> ProjectRoot::reviewPlan()
+{
+    const QList<gate::Block> claimed = m_registrations.review(m_gatedPlan, m_gate.sideEffects);
+    m_gate.unchanged = m_gate.unchanged && m_gate.sideEffects.isEmpty();
+    if (m_outcome) // the teardown of ephemeral instances
+        return {};
+
+    gate::PlanTerms terms = checks().policyChanges();
+    if (hasChanges())
+        terms.insert(approvalTerms().value_or(gate::PlanTerms()));
+
+    setReviewedPlan(terms);
+    sendNotesOfPlan();
 
     QList<gate::Block> blocks;
     if (hasChanges() && terraform::estateAt(m_root.location).isEmpty())
@@ -198,8 +289,7 @@ QList<gate::Block> ProjectRoot::reviewPlan()
         blocks = checks().policyTagBlocks();
     blocks += checks().otherResourceBlocks(m_decided.removals) + checks().unimportedBlocks() +
               checks().startBlocks() + checks().formatBlocks() + checks().homeBlocks() +
-              checks().addressBlocks() +
-              checks().restorationBlocks(m_decided.options.restoredUsers) +
+              checks().addressBlocks() + checks().restorationBlocks(m_decided.options.restoredUsers) +
               missingRoleBlocks(m_checkout.inputsOf(m_root), m_gatedPlan.resources, m_applied.promisedRoles,
                                 m_needsPromisedRole);
     for (gate::Block &block : blocks) {
@@ -352,6 +442,7 @@ void ProjectRoot::explainFailedPlan(int exitCode) const
     if (exitCode != 1)
         return;
     forgetInitialized(folder());
+    SyncStamp::remove(folder());
     // OpenTofu reports only that a state is missing.
     const QStringList producers =
         lifecycle::unappliedProducers(m_checkout.emitted(), m_checkout.meta(), m_root);
@@ -363,6 +454,9 @@ void ProjectRoot::explainFailedPlan(int exitCode) const
 void ProjectRoot::readGateResult(const process::Outcome &outcome)
 {
     RootRun::readGateResult(outcome);
+    // A refresh can find what no observation compares, and the next apply must not overlook that.
+    if (!std::exchange(m_shortcut, std::nullopt) && hasChanges())
+        SyncStamp::remove(folder());
     for (events::Change &change : m_gate.changes) {
         change.declaredBy = m_root.sanctions.value(change.sanctionedBy);
         if (QStringList &advice = m_applied.progress.refusals[moduleCallOf(change.address)];
@@ -420,7 +514,22 @@ Result<void> ProjectRoot::checkStillCurrent()
 
 Result<void> ProjectRoot::record()
 {
+    if (!needsPlan()) { // findShortcut() has shown that there is nothing to record
+        if (status() == Status::Ok) {
+            m_recorder.announceResources(m_shortcuts.state());
+            m_applied.progress.roots.append(name());
+            m_termination.enforce();
+        }
+        return {};
+    }
     Result<void> recorded = recordOutcome();
+    const bool wasApplied = m_outcome == ApplyRecorder::Outcome::Applied;
+    if (const std::optional<QByteArray> state =
+            recorded && status() == Status::Ok &&
+                    (wasApplied || m_outcome == ApplyRecorder::Outcome::Unchanged)
+                ? currentState()
+                : std::nullopt)
+        m_shortcuts.noteInSync(*state, wasApplied);
     if (const auto entry = m_audit.entry(recorded ? status() : Status::Failed))
         m_applied.history.append(*entry);
     return recorded;

@@ -10,7 +10,10 @@
 #include "workers/pipeline/approvals.h"
 #include "workers/pipeline/reviewedrun.h"
 #include "workers/pipeline/rootpass.h"
+#include "workers/pipeline/rootshortcuts.h"
 #include "workers/pipeline/testedprovider.h"
+
+#include <list>
 
 namespace csis::runs {
 
@@ -35,6 +38,16 @@ public:
     /// Whether its plan relies on a role that the plan of the account has yet to create.
     bool needsPromisedRole() const { return m_needsPromisedRole; }
 
+    /// Whether it has no work before its apply, and none that another root module has to wait for.
+    bool canApplyBesideOthers() const;
+
+    /// Decides whether the plan or its refresh can be left out. Call it after prepare(). `others` are the
+    /// root modules of the run so far.
+    void findShortcut(const std::list<ProjectRoot> &others);
+    bool needsPlan() const { return m_shortcut != events::Skipped::What::Plan; }
+    /// Reports the shortcut, if there is one, and ends a root module that needs no plan.
+    void takeShortcut();
+
     /// Leaves items out of the run. Call it before the plan.
     void leaveOut(const QStringList &names) { m_pass.postponed = names; }
     /// Gets the approval of the whole plan, and applies all but these items. runRest() then does those.
@@ -51,6 +64,10 @@ private:
     Result<void> record() override;
 
     operations::PlanChecks checks() const;
+    void sendNotesOfPlan() const;
+    /// Nothing if it cannot be read without OpenTofu.
+    std::optional<QByteArray> currentState() const;
+    bool isVerified() const;
     QList<gate::Block> duplicates() const;
     Result<void> guardStep(const PlannedStep &step);
     void explainFailedPlan(int exitCode) const;
@@ -70,6 +87,8 @@ private:
     RootPass m_pass{m_checkout, m_root};
     ApplyRecorder m_recorder;
     ApplyAudit m_audit{m_checkout, m_decided, m_root.name};
+    RootShortcuts m_shortcuts;
+    RootShortcuts::Shortcut m_shortcut;
     gate::DetailedPlan m_appliedPlan;
     QString m_applyStep;
     std::optional<ApplyRecorder::Outcome> m_outcome;

@@ -33,6 +33,7 @@ struct RunRequest : events::RunSettings {
     Renames renames = Renames::Undecided;
     int allowRemovals = 0;
     bool upgradeProviders = false;
+    bool plansEverything = false; ///< an apply leaves out no plan and no refresh
     bool waitsForReports = true; ///< of new instances
     bool skipsReadiness = false;
     bool redeploy = false;

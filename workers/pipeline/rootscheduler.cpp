@@ -10,6 +10,7 @@
 #include "workers/runs/say.h"
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -161,7 +162,8 @@ RootScheduler::Runs RootScheduler::planBeside(const Runs &storages, Batch &waiti
     const Outcomes plans = runTogether(storages + early, lifecycle::StepKind::Plan);
     review(storages, plans);
     for (ProjectRoot *run : std::exchange(early, {})) {
-        if (!plans.contains(run) || (!mustStop() && !needsStorages(run->root(), storages))) {
+        const bool hasFailed = run->needsPlan() && !plans.contains(run);
+        if (hasFailed || (!mustStop() && !needsStorages(run->root(), storages))) {
             early.append(run);
             continue;
         }
@@ -189,15 +191,22 @@ bool RootScheduler::needsStorages(const lifecycle::Root &root, const Runs &stora
 RootScheduler::Runs RootScheduler::applyStorages(const Runs &storages)
 {
     Runs deletions;
+    Runs others;
     for (ProjectRoot *run : storages) {
         const QStringList mounted = operations::mountedStoragesToDestroy(run->root(), m_checkout.meta());
-        if (!mounted.isEmpty() && !mustStop())
+        if (mounted.isEmpty()) {
+            others.append(run);
+            continue;
+        }
+        finish(std::exchange(others, {}), true);
+        if (!mustStop())
             run->applyAllBut(mounted);
-        if (mounted.isEmpty() || run->hasFailedAtItem())
+        if (run->hasFailedAtItem())
             finish({run}, true);
         else
             deletions.append(run);
     }
+    finish(others, true);
     return deletions;
 }
 
@@ -293,6 +302,7 @@ RootScheduler::Runs RootScheduler::prepare(const Batch &batch)
                                          sibling));
         runs.last()->leaveOut(lackingStorages(*planned->root));
         runs.last()->prepare();
+        runs.last()->findShortcut(m_runs);
     }
     return runs;
 }
@@ -313,18 +323,49 @@ void RootScheduler::review(const Runs &runs, const Outcomes &plans)
         }
     };
     finishSteps(plans);
+    std::ranges::for_each(runs, &ProjectRoot::takeShortcut);
     finishSteps(runTogether(runs, lifecycle::StepKind::Gate));
     finishSteps(runTogether(runs, lifecycle::StepKind::ListEffects));
 }
 
+// The root modules of one call do not read each other. Any other work than a plain apply keeps its turn.
 void RootScheduler::finish(const Runs &runs, bool mayApply)
 {
+    const auto areTogether = [](const ProjectRoot *one, const ProjectRoot *next) {
+        return one->canApplyBesideOthers() && next->canApplyBesideOthers();
+    };
+    for (const auto group : runs | std::views::chunk_by(areTogether))
+        finishTogether(Runs(group.begin(), group.end()), mayApply);
+}
+
+void RootScheduler::finishTogether(const Runs &runs, bool mayApply)
+{
     const bool applies = m_checkout.request.applies();
-    for (ProjectRoot *run : runs) {
-        if (applies && (!mayApply || mustStop()))
+    const auto goesOn = [&] { return applies && mayApply && !mustStop(); };
+    if (runs.size() > 1) {
+        // No lease is held while a question is open.
+        for (ProjectRoot *run : runs) {
+            if (goesOn())
+                run->requireApproval();
+        }
+        for (ProjectRoot *run : runs) {
+            if (goesOn())
+                run->runUntil(lifecycle::StepKind::Apply);
+        }
+    }
+    if (goesOn()) {
+        const Outcomes outcomes =
+            runs.size() > 1 ? runTogether(runs, lifecycle::StepKind::Apply) : Outcomes();
+        for (ProjectRoot *run : runs) {
+            if (outcomes.contains(run))
+                run->finishStep(outcomes[run]);
+        }
+        std::ranges::for_each(runs, &ProjectRoot::runRest);
+    } else if (applies) {
+        for (ProjectRoot *run : runs)
             run->skipApply();
-        else if (applies)
-            run->runRest();
+    }
+    for (ProjectRoot *run : runs) {
         run->close();
         run->addReviewedPlan(m_applied.plans);
     }
@@ -334,8 +375,8 @@ RootScheduler::Outcomes RootScheduler::runTogether(const Runs &runs, lifecycle::
 {
     QList<RootRun *> active;
     QList<PlannedStep> steps;
-    for (RootRun *run : runs) {
-        if (const std::optional<PlannedStep> step = run->beginStep(kind)) {
+    for (ProjectRoot *run : runs) {
+        if (const std::optional<PlannedStep> step = run->needsPlan() ? run->beginStep(kind) : std::nullopt) {
             active.append(run);
             steps.append(*step);
         }

@@ -62,6 +62,7 @@ private:
     void review(const Runs &runs, const Outcomes &plans);
     Outcomes runTogether(const Runs &runs, lifecycle::StepKind kind);
     void finish(const Runs &runs, bool mayApply);
+    void finishTogether(const Runs &runs, bool mayApply);
     bool mustStop() const;
 
     Checkout &m_checkout;

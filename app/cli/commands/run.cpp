@@ -55,6 +55,7 @@ struct RunArguments {
     bool move = false;
     bool noMove = false;
     bool upgradeProviders = false;
+    bool planAll = false;
     bool noWait = false;
     bool noReadinessCheck = false;
     bool sync = false;
@@ -259,6 +260,7 @@ int executeRun(const RunArguments &arguments, const GlobalOptions &global)
     request.allowRemovals = arguments.allowRemovals;
     request.lockTimeoutSeconds = arguments.lockTimeoutSeconds;
     request.upgradeProviders = arguments.upgradeProviders;
+    request.plansEverything = arguments.planAll;
     request.waitsForReports = !arguments.noWait;
     request.skipsReadiness = arguments.noReadinessCheck;
     request.sync = arguments.sync;
@@ -395,6 +397,7 @@ public:
                 .excludes("--sync");
             return;
         }
+        options.flag("--plan-all", a.planAll, "Plan and refresh every root module, even if it has no change and no drift");
         options.flag("--commit,!--no-commit", a.commit, "Commit the generated files and meta-state");
         options.list("--migrate-state", a.migrateState, "Move this root module's state to its new backend").takesRoot();
         if (a.kind == RunKind::Apply) {
