@@ -116,6 +116,27 @@ private Q_SLOTS:
         QCOMPARE(attentionOf(project), u"The last apply failed, and some changes are not applied."_s);
     }
 
+    void nothingIsAskedTwiceBeforeThePlans()
+    {
+        SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        project.edit("instances:\n", "instances:\n  - {name: extra, image: ubuntu-24.04}\n");
+        const qsizetype earlier = project.aws().requests().size();
+        QByteArrayList asked;
+        project.onEvent = [&](const events::Event &event, runs::ProjectRun &run) {
+            if (!event.as<events::Forecast>())
+                return;
+            for (const QByteArray &request : project.aws().requests().sliced(earlier))
+                asked.append(request.first(request.indexOf('\r')) +
+                             request.sliced(request.indexOf("\r\n\r\n")));
+            run.stop();
+        };
+        project.plan();
+        QVERIFY(asked.join().contains("Action=DescribeInstances"));
+        for (const QByteArray &request : std::as_const(asked))
+            QVERIFY2(asked.count(request) == 1, request);
+    }
+
     void anEphemeralInstanceIsOneRowUnderOneApproval()
     {
         SimulatedProject project(smallProject("instances:\n  - {name: app, image: ubuntu-24.04}\n"

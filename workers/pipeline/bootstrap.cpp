@@ -103,8 +103,10 @@ BootstrapConclusion::Outcome planAndApplyAccount(Checkout &checkout, const Decid
 std::optional<QString> runPhases(Checkout &checkout, const AccountSurvey::Options &options)
 {
     RunSession &session = checkout.session;
-    const Observing observed = observeAccount(checkout, options);
+    cloud::SharedAnswers answers;
+    const Observing observed = observeAccount(checkout, answers, options);
     const std::optional<Decided> decided = observed ? decideAccount(checkout, *observed) : std::nullopt;
+    answers.end();
     const bool plans = decided && !decided->accounts.isEmpty() && session.goesOn();
     const auto outcome = plans ? planAndApplyAccount(checkout, *decided) : BootstrapConclusion::Outcome();
     if (decided && checkout.request.applies() && !options.removes)

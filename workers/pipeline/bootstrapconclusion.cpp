@@ -5,6 +5,7 @@
 #include "core/aws/instanceviews.h"
 #include "core/aws/place.h"
 #include "core/base/remedies.h"
+#include "core/base/text.h"
 #include "core/config/projectedit.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/readinesscheck.h"

@@ -5,10 +5,10 @@
 #include "core/base/remedies.h"
 #include "core/lifecycle/recording.h"
 #include "core/meta/applied.h"
+#include "workers/cloud/sharedanswers.h"
 #include "workers/pipeline/lockrelease.h"
 #include "workers/process/aside.h"
 #include "workers/runs/say.h"
-#include "workers/team/metastatesync.h"
 
 using namespace Qt::StringLiterals;
 
@@ -27,18 +27,28 @@ Result<void> writeMoves(Checkout &checkout, const RecordStore &store, const QLis
     return moves.isEmpty() ? Result<void>() : checkout.reloadRecords();
 }
 
+// The state of a root module that is being migrated is not at its new place yet.
+QList<std::shared_ptr<SharedBackend>> withoutMigrating(QList<std::shared_ptr<SharedBackend>> backends,
+                                                       const RunRequest &request)
+{
+    backends.removeIf([&](const auto &one) { return request.migrateState.contains(one->root().name); });
+    return backends;
+}
+
 } // namespace
 
-void openBackends(const Checkout &checkout, Observation &seen)
+OpenBackends openBackends(const Checkout &checkout, bool readsAhead)
 {
     const RunRequest &request = checkout.request;
-    seen.backends = SharedBackend::ofProject(
-        checkout.tree(), {checkout.environment(), request.runtimeScope(), request.lockTimeoutSeconds});
-    if (!seen.backends.isEmpty() && hasBackendErrors(checkout.tree()))
-        seen.backends.clear(); // validation ends the run
-    if (!seen.backends.isEmpty() && request.applies() && request.overlays.isEmpty() &&
-        request.undeclare.isEmpty() && !request.isShutdown)
-        seen.commit = committedConfiguration(checkout.tree());
+    OpenBackends open{SharedBackend::ofProject(
+        checkout.tree(), {checkout.environment(), request.runtimeScope(), request.lockTimeoutSeconds})};
+    if (open.all.isEmpty() || hasBackendErrors(checkout.tree())) // then validation ends the run
+        return {};
+    if (request.applies() && request.overlays.isEmpty() && request.undeclare.isEmpty() && !request.isShutdown)
+        open.commit = committedConfiguration(checkout.tree());
+    if (readsAhead && !meta::appliedRoots(checkout.meta()).isEmpty())
+        open.read.emplace(withoutMigrating(open.all, request), checkout.history());
+    return open;
 }
 
 StageResult recoverApplies(Checkout &checkout, Observation &seen)
@@ -55,17 +65,19 @@ StageResult recoverApplies(Checkout &checkout, Observation &seen)
         if (const Result<void> recovered = recorder.recover(); !recovered)
             return checkout.session.report(recovered.error());
     }
+    if (seen.followsKilledApply) // its OpenTofu may have gone on until now
+        cloud::SharedAnswers::forget();
     return StageResult::Done;
 }
 
-StageResult checkBackends(Checkout &checkout, Observation &seen)
+StageResult checkBackends(Checkout &checkout, std::optional<MetaStateUpdate> read, Observation &seen)
 {
-    QList<std::shared_ptr<SharedBackend>> backends = seen.backends;
-    backends.removeIf(
-        [&](const auto &one) { return checkout.request.migrateState.contains(one->root().name); });
+    const QList<std::shared_ptr<SharedBackend>> backends = withoutMigrating(seen.backends, checkout.request);
     if (backends.isEmpty() || seen.lacksStateBucket)
         return StageResult::Done;
-    MetaStateUpdate update = process::aside([&] { return MetaStateUpdate(backends, checkout.history()); });
+    MetaStateUpdate update = read && !seen.followsKilledApply ? std::move(*read) : process::aside([&] {
+        return MetaStateUpdate(backends, checkout.history());
+    });
     if (checkout.session.stopped())
         return StageResult::Stopped;
     const Result<RecordStore> store = checkout.takeRecords();
@@ -79,6 +91,8 @@ StageResult checkBackends(Checkout &checkout, Observation &seen)
                                              : MetaStateUpdate::Purpose::Run);
         return update.records();
     });
+    if (!update.files().isEmpty()) // that apply may have ended after AWS answered
+        cloud::SharedAnswers::forget();
     if (update.wrongState) {
         seen.isBehind = true;
         return checkout.session.block(*update.wrongState);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/lifecycle/intent.h"
+#include "core/meta/applied.h"
 #include "workers/cloud/awsclient.h"
 #include "workers/pipeline/request.h"
 #include "workers/runs/recordstore.h"

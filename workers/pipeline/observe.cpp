@@ -7,6 +7,7 @@
 #include "core/lifecycle/projectchanges.h"
 #include "workers/pipeline/accountreadiness.h"
 #include "workers/pipeline/catchup.h"
+#include "workers/pipeline/earlyquestions.h"
 #include "workers/pipeline/estateowner.h"
 #include "workers/pipeline/modulecopy.h"
 #include "workers/pipeline/namesakes.h"
@@ -85,12 +86,14 @@ StageResult surveyAccount(const Checkout &checkout, const AccountSurvey::Options
     return read ? StageResult::Done : checkout.session.fail(read.error());
 }
 
-bool catchUpWithTeam(Checkout &checkout, Observation &seen)
+bool catchUpWithTeam(Checkout &checkout, OpenBackends backends, Observation &seen)
 {
     const RunSession &session = checkout.session;
-    openBackends(checkout, seen);
+    seen.backends = backends.all;
+    seen.commit = backends.commit;
     return session.goesOn() && session.goesOn(recoverApplies(checkout, seen)) &&
-           session.goesOn(checkBackends(checkout, seen)) && session.goesOn(checkProject(checkout));
+           session.goesOn(checkBackends(checkout, std::move(backends.read), seen)) &&
+           session.goesOn(checkProject(checkout));
 }
 
 // Whether this project's resources are really its own.
@@ -102,7 +105,7 @@ bool checkOwners(Checkout &checkout, Observation &seen)
            (!checkout.request.launches() || session.goesOn(checkExampleKeys(checkout)));
 }
 
-bool observeProject(Checkout &checkout, Observation &seen)
+bool observeProject(Checkout &checkout, cloud::SharedAnswers &answers, Observation &seen)
 {
     const RunSession &session = checkout.session;
     const RunRequest &request = checkout.request;
@@ -116,13 +119,19 @@ bool observeProject(Checkout &checkout, Observation &seen)
 
     seen.emission = lifecycle::emitTree(checkout.emitted(), checkout.meta(), checkout.requestedOptions());
     const QList<lifecycle::Root> roots = seen.emission.roots;
+    OpenBackends backends;
+    const auto forgetRead = [&backends] { backends.read.reset(); };
     Shortfalls shortfalls(checkout);
+    const auto checkAccounts = [&] {
+        return request.isShutdown ? checkStateBucket(checkout, seen.lacksStateBucket)
+                                  : checkReadiness(checkout, shortfalls, seen);
+    };
+    answers.begin(session.stopSource.get_token());
     if (!session.goesOn(checkProject(checkout)) ||
         !session.goesOn(signIn(checkout, *target, runtimesWithOnlyAnAccount(checkout, roots), seen)) ||
-        !session.goesOn(request.isShutdown ? checkStateBucket(checkout, seen.lacksStateBucket)
-                                           : checkReadiness(checkout, shortfalls, seen)) ||
-        (!request.isSpeculative() && !session.goesOn(movePrivateStates(checkout, roots))) ||
-        !catchUpWithTeam(checkout, seen) ||
+        !session.goesOn(whileAskingAhead(checkout, seen, backends, checkAccounts)) ||
+        (!request.isSpeculative() && !session.goesOn(movePrivateStates(checkout, roots, forgetRead))) ||
+        !catchUpWithTeam(checkout, std::move(backends), seen) ||
         (request.target == Target::Cloud && !checkOwners(checkout, seen)) ||
         !session.goesOn(shortfalls.blockIfAny()) || !session.goesOn(recordMoves(checkout)))
         return false;
@@ -132,26 +141,28 @@ bool observeProject(Checkout &checkout, Observation &seen)
 
 } // namespace
 
-Observing observe(Checkout &checkout)
+Observing observe(Checkout &checkout, cloud::SharedAnswers &answers)
 {
     Observation seen{.adopted = checkout.request.adopted};
     if (checkout.request.applies())
         seen.auditedCommit = committedConfiguration(checkout.tree());
     // Validation says why a project does not load.
-    if (!checkout.tree().loads || observeProject(checkout, seen))
+    if (!checkout.tree().loads || observeProject(checkout, answers, seen))
         return Observed(std::move(seen));
     return std::unexpected(std::move(seen));
 }
 
-Observing observeAccount(Checkout &checkout, const AccountSurvey::Options &options)
+Observing observeAccount(Checkout &checkout, cloud::SharedAnswers &answers,
+                         const AccountSurvey::Options &options)
 {
     RunSession &session = checkout.session;
     Observation seen{.adopted = checkout.request.adopted};
     const std::optional<QString> target = connectTarget(checkout);
+    answers.begin(session.stopSource.get_token());
     // Removing the account's resources gives nobody access, so it does not depend on the colleagues' work.
     if (target && session.goesOn(signIn(checkout, *target, {checkout.request.onlyRuntime}, seen)) &&
         session.goesOn(surveyAccount(checkout, options, seen)) &&
-        (options.removes || catchUpWithTeam(checkout, seen)) &&
+        (options.removes || catchUpWithTeam(checkout, openBackends(checkout, false), seen)) &&
         session.goesOn(checkNamesakes(checkout, seen)))
         return Observed(std::move(seen));
     return std::unexpected(std::move(seen));

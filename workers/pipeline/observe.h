@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "workers/cloud/sharedanswers.h"
 #include "workers/pipeline/accountsurvey.h"
 #include "workers/pipeline/observation.h"
 
@@ -13,16 +14,18 @@ using Observing = std::expected<Observed, Observation>;
 
 /// The first phase. It signs in, finishes recording a killed apply, brings meta-state up to date with the
 /// backends, and asks what the accounts lack. A run that does not plan contacts nothing.
-Observing observe(Checkout &checkout);
+/// It begins to share `answers`, which the caller must end before the first plan.
+Observing observe(Checkout &checkout, cloud::SharedAnswers &answers);
 /// The same for `bootstrap`, which surveys the account of `request.onlyRuntime` and has no other root module.
-Observing observeAccount(Checkout &checkout, const AccountSurvey::Options &options);
+Observing observeAccount(Checkout &checkout, cloud::SharedAnswers &answers,
+                         const AccountSurvey::Options &options);
 
 /// A complete observation. Every plan needs one, so no command can skip the check for an outdated checkout.
 class Observed : public Observation
 {
     explicit Observed(Observation seen) : Observation(std::move(seen)) {}
-    friend Observing observe(Checkout &);
-    friend Observing observeAccount(Checkout &, const AccountSurvey::Options &);
+    friend Observing observe(Checkout &, cloud::SharedAnswers &);
+    friend Observing observeAccount(Checkout &, cloud::SharedAnswers &, const AccountSurvey::Options &);
 };
 
 /// What a phase has found, whether or not it was completed.

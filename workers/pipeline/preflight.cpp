@@ -18,6 +18,7 @@
 #include "core/pending/changetext.h"
 #include "workers/cloud/accountcomparison.h"
 #include "workers/cloud/accounts.h"
+#include "workers/cloud/accountview.h"
 #include "workers/cloud/bootstrapsurvey.h"
 #include "workers/cloud/launchsources.h"
 #include "workers/cloud/lookups.h"
@@ -203,22 +204,20 @@ PowerStates askPowerStates(const Checkout &checkout, const AccountIds &accounts)
         byId.remove(QString());
         if (!runtime || byId.isEmpty() || accounts.value(runtime->name).isEmpty())
             continue;
-        const auto stopped = process::aside([&] {
-            return checkout.clientOf(*runtime).and_then([](const cloud::AwsClient &client) {
-                return cloud::describeInstances(
-                    client, cloud::ec2Filters({{u"instance-state-name"_s, u"stopped"_s}}));
-            });
+        const auto listed = process::aside([&] {
+            return checkout.clientOf(*runtime).and_then(
+                [](const cloud::AwsClient &client) { return cloud::AccountView(client).machines(); });
         });
-        if (!stopped)
+        if (!listed)
             continue;
         for (const model::Instance *instance : std::as_const(byId))
             power.isStopped.insert(instance->name, false);
-        for (const live::Element &found : *stopped) {
-            const model::Instance *instance = byId.value(found["instanceId"_L1].text);
-            if (!instance)
+        for (const live::Machine &found : *listed) {
+            const model::Instance *instance = byId.value(found.id);
+            if (!instance || found.state != "stopped"_L1)
                 continue;
             power.isStopped.insert(instance->name, true);
-            if (const QString &type = found["instanceType"_L1].text;
+            if (const QString type = found.settings.value(u"machine_type"_s);
                 type != aws::machineTypeOf(checkout.emitted(), *instance))
                 power.stoppedTypes.insert(instance->name, type);
         }

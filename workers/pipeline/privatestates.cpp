@@ -65,7 +65,8 @@ Result<void> recordMove(Checkout &checkout, const QString &name, const lifecycle
 
 } // namespace
 
-StageResult movePrivateStates(Checkout &checkout, const QList<lifecycle::Root> &roots)
+StageResult movePrivateStates(Checkout &checkout, const QList<lifecycle::Root> &roots,
+                              const std::function<void()> &beforeMove)
 {
     for (const lifecycle::Root &root : roots) {
         if (root.location.isEmpty() || root.runtime.isEmpty() ||
@@ -77,6 +78,7 @@ StageResult movePrivateStates(Checkout &checkout, const QList<lifecycle::Root> &
         const QByteArray bytes = contentsOf(file);
         if (bytes.isEmpty())
             continue;
+        beforeMove();
         const QString backup = u"%1.moved-%2"_s.arg(file, checkout.session.id);
         const Result<void> moved =
             lifecycle::readRootState(bytes).and_then([&](const lifecycle::RootState &local) {

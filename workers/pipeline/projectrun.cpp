@@ -73,9 +73,11 @@ int ProjectRun::run()
         m_session.report(started.error());
         return 1;
     }
-    const Observing observed = observe(m_checkout);
+    cloud::SharedAnswers answers;
+    const Observing observed = observe(m_checkout, answers);
     const auto decided =
         observed ? decide(m_checkout, *observed) : std::unexpected(Decisions(m_checkout, observed.error()));
+    answers.end(); // from here on, a check that asks again wants to know what has changed
     AccessRevoker revoker(m_checkout, soFar(observed), soFar(decided));
     const Applied applied = decided && m_session.goesOn() ? planAndApply(m_checkout, *decided, revoker)
                                                           : Applied{.progress = soFar(decided).settled};
