@@ -247,7 +247,8 @@ private Q_SLOTS:
 
     void aBlockedInstanceIsFoundBeforeTheQuestion()
     {
-        const SimulatedProject project(labProject());
+        SimulatedProject project(labProject());
+        project.request.plansEverything = true; // no real instance changes its subnet, so drift does not look
         CSIS_ENDS_WITH(project.apply(), 0);
         project.edit("storages:\n", "storages:\n  - {name: fresh, size: 10}\n");
         SimulatedAccount().set(u"aws_instance"_s, instanceId("gpu"), u"subnet_id"_s, u"subnet-other"_s);
