@@ -81,6 +81,7 @@ class Exposure(Classroom):
         self.set_ranges([CAMPUS])
         self.nothing_opens_too_early()
         self.open_the_port()
+        self.the_console_changes_things()
         self.anywhere_needs_a_decision()
         self.the_address_outlives_its_instance()
 
@@ -130,6 +131,22 @@ class Exposure(Classroom):
         self.assertEqual(self.changes(roots=1), [])
         self.cli("start", "room")
         self.commit()
+
+    def the_console_changes_things(self):
+        self.cli("drift", "--strict")
+        (address,) = self.ec2.describe_addresses()["Addresses"]
+        self.ec2.disassociate_address(AssociationId=address["AssociationId"])
+        self.ec2.release_address(AllocationId=address["AllocationId"])
+        group = self.instances()["office"]["SecurityGroups"][0]["GroupId"]
+        self.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=22, ToPort=22, CidrIp="0.0.0.0/0")
+        for output in (self.cli("drift", "--strict", code=1), self.cli("status")):
+            self.assertIn(f"({group}) also has 22 for 0.0.0.0/0", output.stdout)
+            self.assertIn(f"the fixed address ({self.address}) no longer exists", output.stdout)
+        self.assertIn("no longer has the address", self.cli("ssh-instructions", code=1).text)
+        self.assertIn("Instance room gets a new fixed address", self.cli("apply", "--yes").text)
+        (self.address,) = self.addresses()
+        self.assertEqual(self.open_to(), {"room": [f"{CAMPUS}:22-22"]})
+        self.cli("drift", "--strict")
 
     def anywhere_needs_a_decision(self):
         for ranges in (["0.0.0.0/1", "128.0.0.0/1"], "anywhere"):

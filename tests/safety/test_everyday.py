@@ -207,7 +207,7 @@ class Drift(Everyday):
         self.assertEqual(
             (stop["ScheduleExpressionTimezone"], json.loads(stop["Target"]["Input"])), ("Europe/Berlin", {"InstanceIds": [instance]})
         )
-        self.assertRegex(self.cli("state", "query", "--strict").stdout, "no drift.*\n.*Only a plan compares.*security groups")
+        self.assertRegex(self.cli("state", "query", "--strict").stdout, r"\AThe check found no drift")
 
     def test_02_an_edit_is_no_drift_and_an_outside_change_is(self):
         with self.edited("storages/storages.yaml", "Project: lab", "Project: edited"):

@@ -54,7 +54,7 @@ class DriftTest : public QObject
             return;
         }
         const QSet<QString> found = driftIn(jsonOf(drift));
-        QVERIFY2(found.size() == 1, qPrintable(drift.all()));
+        QVERIFY2(found.size() == 1, qPrintable(drift.err + drift.out.right(600)));
         QCOMPARE(driftIn(jsonOf(status)), found);
         // `cost` reads the listings, which have everything that is billed by the hour.
         const bool isResized = change.attribute == "instance_type"_L1 || change.attribute == "size"_L1;
@@ -75,8 +75,11 @@ private Q_SLOTS:
         SimulatedProject project(classProject());
         git(project, "init -b main");
         CSIS_ENDS_WITH(project.apply(), 0);
-        git(project, "add csis.yaml tfmodules"); // as if a job had applied, and had not pushed meta-state
+        git(project, "add csis.yaml meta-state tfmodules");
         git(project, "commit -m start");
+        project.edit("192.0.2.0/24", "192.0.2.0/25");
+        git(project, "commit -am change");
+        CSIS_ENDS_WITH(project.apply(), 0); // like a job, it does not commit meta-state
         git(project, "clone . ../project-clone");
         const Printed untouched = project.command("drift --strict");
         CSIS_ENDS_WITH(untouched, 0);
@@ -119,6 +122,7 @@ private Q_SLOTS:
                 QVERIFY2(!QTest::currentTestFailed(), qPrintable(QString::fromUtf8(change.name()) + root));
             }
             git(project, "clean -fdxq");
+            git(project, "checkout .");
         }
     }
 

@@ -352,6 +352,16 @@ private Q_SLOTS:
         expect(review, UnencryptedRoot, "These instances have an unencrypted root volume: web.");
     }
 
+    void noticeOfANewAddress()
+    {
+        const SimulatedProject project(smallProject());
+        project.edit("internet: false", "ssh_from: [192.0.2.0/24]");
+        CSIS_ENDS_WITH(applyInPipe(project), 0);
+        for (const QJsonObject &address : SimulatedAccount().all(u"aws_eip"_s))
+            SimulatedAccount().put(u"aws_eip"_s, address[u"id"].toString(), {});
+        expect(inStudio(project, u"plan --no-readiness-check"_s), AddressChanges, "gets a new fixed address");
+    }
+
     void noticesOfInstances()
     {
         const SimulatedProject project(smallProject());
