@@ -222,7 +222,9 @@ private Q_SLOTS:
             return one.step == "instance-image.machines"_L1 && one.done == one.total && one.total > 4;
         }));
 
+        project.request.plansEverything = true;
         QCOMPARE(std::ranges::count(project.apply().sent<events::Gate>(), true, &events::Gate::unchanged), 4);
+        project.request.plansEverything = false;
         QCOMPARE(record("instance-state"), generations);
 
         const QByteArray storages = fileBytes(project.path(u"storages/storages.yaml"_s));
