@@ -673,6 +673,10 @@
         <source>The address or the host key of %1 is not known yet. Apply while it runs.</source>
         <translation>Die Adresse oder der Hostschlüssel von %1 ist noch nicht bekannt. Wenden Sie an, während die Instanz läuft.</translation>
     </message>
+    <message>
+        <source>Instance %1 no longer has the address %2, because that was released or moved in AWS. Apply to give it an address again.</source>
+        <translation>Die Instanz %1 hat die Adresse %2 nicht mehr, weil diese in AWS freigegeben oder verschoben wurde. Wenden Sie das Projekt an, damit sie wieder eine Adresse bekommt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::aws::MemberAccess</name>
@@ -2792,6 +2796,10 @@
         <source>The role %1 lets each instance read the accounts and secrets of the others.</source>
         <translation>Die Rolle %1 lässt jede Instanz die Konten und Geheimnisse der anderen lesen.</translation>
     </message>
+    <message>
+        <source>The security group %1 also admits %2. Delete that rule in the EC2 console.</source>
+        <translation>Die Sicherheitsgruppe %1 lässt auch %2 zu. Löschen Sie diese Regel in der EC2-Konsole.</translation>
+    </message>
 </context>
 <context>
     <name>csis::config</name>
@@ -3555,6 +3563,132 @@
     <message>
         <source>In Excel, choose File &gt; Save As, and then &quot;CSV UTF-8&quot;.</source>
         <translation>Wählen Sie in Excel Datei &gt; Speichern unter und dann „CSV UTF-8“.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::deployed</name>
+    <message>
+        <source>the instance</source>
+        <translation>die Instanz</translation>
+    </message>
+    <message>
+        <source>the attachment of a volume</source>
+        <translation>die Anbindung eines Volumes</translation>
+    </message>
+    <message>
+        <source>the security group</source>
+        <translation>die Sicherheitsgruppe</translation>
+    </message>
+    <message>
+        <source>the fixed address</source>
+        <translation>die feste Adresse</translation>
+    </message>
+    <message>
+        <source>the schedule</source>
+        <translation>der Zeitplan</translation>
+    </message>
+    <message>
+        <source>the published list of accounts</source>
+        <translation>die veröffentlichte Liste der Konten</translation>
+    </message>
+    <message>
+        <source>the response is not valid JSON</source>
+        <translation>die Antwort ist kein gültiges JSON</translation>
+    </message>
+    <message>
+        <source>a policy of the role</source>
+        <translation>eine Richtlinie der Rolle</translation>
+    </message>
+    <message>
+        <source>the volume</source>
+        <translation>das Volume</translation>
+    </message>
+    <message>
+        <source>the backup policy</source>
+        <translation>die Sicherungsrichtlinie</translation>
+    </message>
+    <message>
+        <source>the file system</source>
+        <translation>das Dateisystem</translation>
+    </message>
+    <message>
+        <source>an access point</source>
+        <translation>ein Zugriffspunkt</translation>
+    </message>
+    <message>
+        <source>a mount target</source>
+        <translation>ein Mount-Ziel</translation>
+    </message>
+    <message>
+        <source>the file system policy</source>
+        <translation>die Richtlinie des Dateisystems</translation>
+    </message>
+    <message>
+        <source>a setting of the bucket</source>
+        <translation>eine Einstellung des Buckets</translation>
+    </message>
+    <message>
+        <source>the bucket</source>
+        <translation>der Bucket</translation>
+    </message>
+    <message>
+        <source>the bucket&apos;s rule on ownership</source>
+        <translation>die Eigentümerregel des Buckets</translation>
+    </message>
+    <message>
+        <source>the bucket policy</source>
+        <translation>die Bucket-Richtlinie</translation>
+    </message>
+    <message>
+        <source>the bucket&apos;s lifecycle</source>
+        <translation>der Lebenszyklus des Buckets</translation>
+    </message>
+    <message>
+        <source>a group&apos;s folder</source>
+        <translation>der Ordner einer Gruppe</translation>
+    </message>
+</context>
+<context>
+    <name>csis::deployed::DifferenceText</name>
+    <message>
+        <source>the %1 of %2 was changed</source>
+        <translation>%2: %1 wurde geändert</translation>
+    </message>
+    <message>
+        <source>%1 of %2 is &apos;%3&apos; in AWS, but &apos;%4&apos; was applied</source>
+        <translation>%2: %1 ist in AWS &apos;%3&apos;, angewendet wurde aber &apos;%4&apos;</translation>
+    </message>
+    <message>
+        <source>%1 of %2 also has %3</source>
+        <translation>%2: %1 enthält auch %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lacks %3</source>
+        <translation>%2: in %1 fehlt %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 has %3 instead of %4</source>
+        <translation>%2: %1 enthält %3 statt %4</translation>
+    </message>
+    <message>
+        <source>the program that new instances fetch</source>
+        <translation>das Programm, das neue Instanzen abrufen</translation>
+    </message>
+    <message>
+        <source>%1 no longer exists</source>
+        <translation>%1 existiert nicht mehr</translation>
+    </message>
+    <message>
+        <source>tag %1 of %2 was removed</source>
+        <translation>%2: Tag %1 wurde entfernt</translation>
+    </message>
+    <message>
+        <source>tag %1 of %2 was added</source>
+        <translation>%2: Tag %1 wurde hinzugefügt</translation>
+    </message>
+    <message>
+        <source>tag %1 of %2 was changed</source>
+        <translation>%2: Tag %1 wurde geändert</translation>
     </message>
 </context>
 <context>
@@ -8902,6 +9036,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>To delete it after a snapshot, let an apply discard it by its ID.</source>
         <translation>Zum Löschen nach einem Snapshot lassen Sie die Ressource beim Anwenden anhand ihrer ID verwerfen.</translation>
     </message>
+    <message>
+        <source>The fixed address %1 has this project&apos;s tag and is billed, but no apply has recorded it. The next apply takes it over or releases it, unless something else uses it.</source>
+        <translation>Die feste Adresse %1 hat das Tag dieses Projekts und kostet Geld, ist aber nirgends verzeichnet. Das nächste Anwenden übernimmt sie oder gibt sie frei, sofern nichts anderes sie nutzt.</translation>
+    </message>
 </context>
 <context>
     <name>csis::operations::DriftText</name>
@@ -8930,14 +9068,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Hinweis: %1</translation>
     </message>
     <message>
-        <source>Only a plan compares %1.</source>
-        <translation>Nur ein Plan vergleicht: %1.</translation>
-    </message>
-    <message>
-        <source>Only a review compares the rest, such as security groups, schedules, policies and encrypted values.</source>
-        <translation>Den Rest vergleicht erst ein Plan, etwa Sicherheitsgruppen, Zeitpläne, Richtlinien und verschlüsselte Werte.</translation>
-    </message>
-    <message>
         <source>%1 is &apos;%2&apos; in AWS, but &apos;%3&apos; was applied</source>
         <translation>%1 ist in AWS &apos;%2&apos;, angewendet wurde aber &apos;%3&apos;</translation>
     </message>
@@ -8952,6 +9082,18 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Drift of the account: %1</source>
         <translation>Abweichung im Konto: %1</translation>
+    </message>
+    <message>
+        <source>Drift of what the instances share: %1</source>
+        <translation>Abweichung bei dem, was die Instanzen teilen: %1</translation>
+    </message>
+    <message>
+        <source>The check found no drift in what it could compare.</source>
+        <translation>Die Prüfung hat in dem, was sie vergleichen konnte, keine Abweichung gefunden.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1.</source>
+        <translation>Nicht geprüft: %1.</translation>
     </message>
 </context>
 <context>
@@ -9245,6 +9387,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The state is being rebuilt, so this run cannot remove the %1 or a part of it. First apply its entry as it was, and then repeat the edit.</source>
         <translation>Der Zustand wird gerade wiederhergestellt, daher kann dieser Lauf %1 oder einen Teil davon nicht entfernen. Wenden Sie zuerst den bisherigen Eintrag an, und wiederholen Sie dann die Änderung.</translation>
+    </message>
+    <message>
+        <source>Instance %1 gets a new fixed address, because %2 was released. After the apply, send its users new SSH instructions.</source>
+        <translation>Die Instanz %1 bekommt eine neue feste Adresse, weil %2 freigegeben wurde. Senden Sie ihren Benutzern nach dem Anwenden eine neue SSH-Anleitung.</translation>
+    </message>
+    <message>
+        <source>The fixed address %1 was moved to %2, which would lose it through this plan. In the EC2 console, disassociate the address from %2, and then apply again.</source>
+        <translation>Die feste Adresse %1 wurde zu %2 verschoben und ginge dort durch diesen Plan verloren. Trennen Sie die Adresse in der EC2-Konsole von %2, und wenden Sie dann erneut an.</translation>
     </message>
 </context>
 <context>
@@ -14996,62 +15146,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>das Programm, das neue Instanzen abrufen</translation>
     </message>
     <message>
-        <source>the instance</source>
-        <translation>die Instanz</translation>
-    </message>
-    <message>
-        <source>the volume</source>
-        <translation>das Volume</translation>
-    </message>
-    <message>
-        <source>the schedule</source>
-        <translation>der Zeitplan</translation>
-    </message>
-    <message>
-        <source>the published list of accounts</source>
-        <translation>die veröffentlichte Liste der Konten</translation>
-    </message>
-    <message>
-        <source>the backup policy</source>
-        <translation>die Sicherungsrichtlinie</translation>
-    </message>
-    <message>
-        <source>a mount target</source>
-        <translation>ein Mount-Ziel</translation>
-    </message>
-    <message>
-        <source>an access point</source>
-        <translation>ein Zugriffspunkt</translation>
-    </message>
-    <message>
-        <source>the file system policy</source>
-        <translation>die Richtlinie des Dateisystems</translation>
-    </message>
-    <message>
-        <source>the file system</source>
-        <translation>das Dateisystem</translation>
-    </message>
-    <message>
-        <source>a security group rule</source>
-        <translation>eine Regel der Sicherheitsgruppe</translation>
-    </message>
-    <message>
-        <source>the security group</source>
-        <translation>die Sicherheitsgruppe</translation>
-    </message>
-    <message>
-        <source>a policy of the role</source>
-        <translation>eine Richtlinie der Rolle</translation>
-    </message>
-    <message>
-        <source>a setting of the bucket</source>
-        <translation>eine Einstellung des Buckets</translation>
-    </message>
-    <message>
-        <source>the bucket</source>
-        <translation>der Bucket</translation>
-    </message>
-    <message>
         <source>no instance or storage in use is deleted</source>
         <translation>keine benutzte Instanz und kein benutzter Speicher wird gelöscht</translation>
     </message>
@@ -15234,10 +15328,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1: %2. Allowed, because you requested it.</source>
         <translation>%1: %2. Erlaubt, weil Sie es angefordert haben.</translation>
-    </message>
-    <message>
-        <source>the fixed address</source>
-        <translation>die feste Adresse</translation>
     </message>
     <message>
         <source>Allowed, because the instance is ephemeral.</source>
@@ -15732,6 +15822,30 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>the plan goes beyond the reviewed changes of %1</source>
         <translation>Der Plan geht über die geprüften Änderungen von %1 hinaus</translation>
+    </message>
+    <message>
+        <source>storages</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>other storages</source>
+        <translation>übrige Speicher</translation>
+    </message>
+    <message>
+        <source>changed storages</source>
+        <translation>geänderte Speicher</translation>
+    </message>
+    <message>
+        <source>instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Not planned, because nothing has changed and no drift was found: %1.</source>
+        <translation>Nicht geplant, weil sich nichts geändert hat und keine Abweichung gefunden wurde: %1.</translation>
+    </message>
+    <message>
+        <source>Planned without a refresh, because no drift was found: %1.</source>
+        <translation>Ohne erneutes Einlesen geplant, weil keine Abweichung gefunden wurde: %1.</translation>
     </message>
 </context>
 <context>
@@ -18530,6 +18644,18 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <source>Instance &apos;%1&apos; could not follow its volumes, because %2 is no longer available. Nothing was changed.</source>
         <translation>Die Instanz &apos;%1&apos; könnte ihren Volumes nicht folgen, weil %2 nicht mehr verfügbar ist. Nichts wurde geändert.</translation>
     </message>
+    <message>
+        <source>warning: it was not checked whether the instances still have these addresses: %1</source>
+        <translation>Warnung: Es wurde nicht geprüft, ob die Instanzen diese Adressen noch haben: %1</translation>
+    </message>
+    <message>
+        <source>the security groups, schedules, policies and other parts, because the last apply did not record them. Run `%1` once.</source>
+        <translation>die Sicherheitsgruppen, Zeitpläne, Richtlinien und übrigen Teile, weil das letzte Anwenden sie nicht verzeichnet hat. Führen Sie einmal `%1` aus.</translation>
+    </message>
+    <message>
+        <source>nothing has changed, and no drift was found</source>
+        <translation>nichts hat sich geändert, und es wurde keine Abweichung gefunden</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -20114,6 +20240,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
             <numerusform>%n AMI löschen</numerusform>
             <numerusform>%n AMIs löschen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Fixed address of %1</source>
+        <translation>Feste Adresse von %1</translation>
     </message>
 </context>
 <context>
