@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(state->lineage, u"abc"_s);
         QCOMPARE(state->serial, 7);
         QCOMPARE(state->addresses, 5);
-        QCOMPARE(state->modules.keys(), (QStringList{u"module.instance_job"_s, u"module.instance_web"_s}));
+        QCOMPARE(state->modules.keys(), (QStringList{QString(), u"module.instance_job"_s, u"module.instance_web"_s}));
         QCOMPARE(state->modules[u"module.instance_web"_s].id, u"i-1"_s);
         QCOMPARE(state->modules[u"module.instance_web"_s].hostname, u"ip-1"_s);
         QVERIFY(!state->empty);

@@ -37,9 +37,9 @@ private:
 
     // A real run, of the storages where nothing else is said; `afterApply` is called when the first root has been applied.
     Ended run(const std::function<void(runs::ProjectRun &)> &afterApply, int recordsTimeoutMs = 300,
-              lifecycle::Lifecycle lifecycle = lifecycle::Lifecycle::Storage)
+              const QList<lifecycle::Lifecycle> &lifecycles = {lifecycle::Lifecycle::Storage})
     {
-        m_project->request.lifecycles = {lifecycle};
+        m_project->request.lifecycles = lifecycles;
         m_project->request.recordsTimeoutMs = recordsTimeoutMs;
         QStringList applies;
         m_project->onEvent = [&](const events::Event &event, runs::ProjectRun &running) {
@@ -127,7 +127,7 @@ private Q_SLOTS:
         const QString mirror = QString(folder).replace("/generated/"_L1, "/_private/"_L1);
         for (const QString &one : {folder, mirror})
             QVERIFY(writeBytes(one + u"/analysis__results.json"_s, R"({"ok": true, "instance": "analysis", "storage": "results"})"));
-        const Ended ended = run([](runs::ProjectRun &) {}, 300, lifecycle::Lifecycle::InstanceImage);
+        const Ended ended = run([](runs::ProjectRun &) {}, 300, {lifecycle::Lifecycle::InstanceImage});
         QVERIFY2(ended.exit == 0, qPrintable(ended.error + u'\n' + m_said.join(u'\n')));
         QCOMPARE(m_applied.size(), 1);
         QVERIFY(!QFile::exists(folder));
@@ -137,14 +137,18 @@ private Q_SLOTS:
     void aHeldRecordIsAFailure()
     {
         std::optional<Result<process::FileLock>> held;
-        const Ended ended = run([&](runs::ProjectRun &) { held.emplace(process::FileLock::take(lockPath(), 1000)); });
+        const Ended ended = run([&](runs::ProjectRun &) { held.emplace(process::FileLock::take(lockPath(), 1000)); }, 300,
+                                {lifecycle::Lifecycle::Storage, lifecycle::Lifecycle::InstanceImage});
         QVERIFY(held && held->has_value());
         QCOMPARE(ended.exit, 1);
         const QString root = m_applied.first().section(u'.', 1, 1);
         const QString sentence = u"%1 was applied but not recorded: another program (process %2) holds %3; try again when it is done"_s.arg(root).arg(::getpid()).arg(lockPath());
         QCOMPARE(ended.error, u"LifecycleRunError: "_s + sentence);
         QVERIFY2(m_said.contains(u"Reason: "_s + sentence), qPrintable(m_said.join(u'\n')));
-        QCOMPARE(m_applied.size(), 1); // nothing goes on from a root that is not recorded
+        // The storages are applied side by side, and nothing goes on from a root that is not recorded.
+        QCOMPARE(m_applied.filter(u"storage."_s), m_applied);
+        for (const QString &step : std::as_const(m_applied))
+            QVERIFY2(!m_said.filter(step.section(u'.', 1, 1) + u" was applied but not recorded"_s).isEmpty(), qPrintable(m_said.join(u'\n')));
     }
 
     void aRefusedRecordIsAFailure()

@@ -203,8 +203,9 @@ private:
         }
     }
 
-    void addDrift(const operations::Reality &reality, Depth depth, bool isWholeProject)
+    void addDrift(operations::Reality reality, Depth depth, bool isWholeProject)
     {
+        reality.unrecorded = {}; // they have lines of their own
         operations::StateReport report =
             operations::compareState(*m_tree.configuration, m_tree.meta, reality, {});
         if (depth == Depth::Parts && m_project.errors.isEmpty() && m_report.problems.isEmpty()) {
