@@ -69,6 +69,12 @@ Result<QList<operations::Untracked>> askUnrecorded(const LoadedTree &tree)
     return operations::findUnrecorded(*tree.configuration, tree.meta, listerOf(aws));
 }
 
+bool isAsApplied(const LoadedTree &tree, const QProcessEnvironment &environment, const QString &root)
+{
+    AwsView aws(tree, environment);
+    return operations::compareState(*tree.configuration, tree.meta, askReality(aws, Depth::Parts), {}).verifiedRoots.contains(root);
+}
+
 Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
                                            const QList<gate::GuardSanction> &allowed)
 {

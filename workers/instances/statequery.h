@@ -17,6 +17,9 @@ Result<QList<operations::Untracked>> askUntracked(const LoadedTree &tree, const 
 Result<operations::StateReport> queryState(LoadedTree &tree, const QString &run, const QProcessEnvironment &environment, bool contact,
                                            const QList<gate::GuardSanction> &allowed = {});
 
+/// Asks AWS anew whether all resources of a root module are as its last apply left them.
+bool isAsApplied(const LoadedTree &tree, const QProcessEnvironment &environment, const QString &root);
+
 struct StateRequest {
     TreeOptions tree;
     bool strict = false;

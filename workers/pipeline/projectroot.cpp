@@ -18,6 +18,7 @@
 #include "core/terraform/backendstateless.h"
 #include "core/terraform/effectkind.h"
 #include "workers/files/materialize.h"
+#include "workers/instances/statequery.h"
 #include "workers/pipeline/firstreports.h"
 #include "workers/pipeline/initstamp.h"
 #include "workers/pipeline/planblocks.h"
@@ -25,6 +26,7 @@
 #include "workers/pipeline/sideeffects.h"
 #include "workers/pipeline/speculativeproject.h"
 #include "workers/pipeline/stateexpectation.h"
+#include "workers/process/aside.h"
 #include "workers/providers/rootreader.h"
 #include "workers/runs/planinputs.h"
 #include "workers/runs/say.h"
@@ -97,6 +99,10 @@ void ProjectRoot::findShortcut(const std::list<ProjectRoot> &others)
     m_shortcuts.noteInputs(command, outputs);
     const std::optional<QByteArray> state = currentState();
     if (!state || !isVerified())
+        return;
+    // The run's own check for drift is older than the question and the applies so far.
+    if (m_applied.hasApplied &&
+        !process::aside([this] { return isAsApplied(m_checkout.tree(), m_checkout.environment(), name()); }))
         return;
     // Recording an empty plan also shares the account, the project's UUID and the commit.
     const Observation &seen = m_decided.observed;
