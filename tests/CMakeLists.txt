@@ -29,7 +29,8 @@ set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.
 set(broadest stateless_sample stateless_life stateless_upgrade stateless_values stateless_records stateless_builder
   stateserver_terraform safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
 # So do these long ones, to keep a cold run under an hour.
-set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins)
+set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins
+  mishaps simulated_passes class_term)
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 # The tests' own AWS clients have fixed keys, so the emulator requires its random one only where a test unsets the variable.

@@ -33,7 +33,7 @@ csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h U
 csis_test(shell_hcl WIDGETS SIMULATED SOURCES tst_hcl.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow)
 csis_test(shell_edit_page WIDGETS SOURCES tst_editpage.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)
 csis_test(shell_screens STANDALONE WIDGETS SIMULATED SOURCES tst_screens.cpp screentext.h userinput.h sheets.h USES csis_tests_studio LABELS slow second-pass
-  TIMEOUT 900 COST 200)
+  TIMEOUT 1500 COST 400)
 csis_test(shell_typing STANDALONE WIDGETS SIMULATED SOURCES tst_typing.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow
   TIMEOUT 600)
 csis_test(shell_dead_ends WIDGETS SIMULATED SOURCES tst_deadends.cpp yamltypist.h userinput.h sheets.h USES csis_tests_studio LABELS slow

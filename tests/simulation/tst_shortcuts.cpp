@@ -4,6 +4,8 @@
 #include "core/runreview/reviewtext.h"
 #include "tests/simulation/lab.h"
 
+#include <QScopedValueRollback>
+
 #include <QDirIterator>
 
 using namespace csis;

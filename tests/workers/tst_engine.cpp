@@ -141,14 +141,16 @@ private Q_SLOTS:
                                 {lifecycle::Lifecycle::Storage, lifecycle::Lifecycle::InstanceImage});
         QVERIFY(held && held->has_value());
         QCOMPARE(ended.exit, 1);
-        const QString root = m_applied.first().section(u'.', 1, 1);
-        const QString sentence = u"%1 was applied but not recorded: another program (process %2) holds %3; try again when it is done"_s.arg(root).arg(::getpid()).arg(lockPath());
-        QCOMPARE(ended.error, u"LifecycleRunError: "_s + sentence);
-        QVERIFY2(m_said.contains(u"Reason: "_s + sentence), qPrintable(m_said.join(u'\n')));
         // The storages are applied side by side, and nothing goes on from a root that is not recorded.
         QCOMPARE(m_applied.filter(u"storage."_s), m_applied);
-        for (const QString &step : std::as_const(m_applied))
-            QVERIFY2(!m_said.filter(step.section(u'.', 1, 1) + u" was applied but not recorded"_s).isEmpty(), qPrintable(m_said.join(u'\n')));
+        QStringList errors;
+        for (const QString &step : std::as_const(m_applied)) {
+            const QString root = step.section(u'.', 1, 1);
+            const QString sentence = u"%1 was applied but not recorded: another program (process %2) holds %3; try again when it is done"_s.arg(root).arg(::getpid()).arg(lockPath());
+            QVERIFY2(m_said.contains(u"Reason: "_s + sentence), qPrintable(m_said.join(u'\n')));
+            errors.append(u"LifecycleRunError: "_s + sentence);
+        }
+        QVERIFY2(errors.contains(ended.error), qPrintable(ended.error));
     }
 
     void aRefusedRecordIsAFailure()
