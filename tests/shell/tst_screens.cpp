@@ -243,6 +243,15 @@ class ScreensTest : public QObject
         };
     }
 
+    /// As in a fresh clone, where nothing shows that a plan can be left out.
+    void requirePlans() const
+    {
+        QDirIterator stamps(m_project->path(u"_private"_s), {u"csis-in-sync"_s}, QDir::Files | QDir::Hidden,
+                            QDirIterator::Subdirectories);
+        while (stamps.hasNext())
+            QVERIFY(QFile::remove(stamps.next()));
+    }
+
     /// Runs a script in place of one command of OpenTofu. In it, `run` is that command.
     void interfere(const QByteArray &command, const QByteArray &script) const
     {
@@ -822,6 +831,7 @@ private Q_SLOTS:
 
     void aFailedPlanShowsItsCause()
     {
+        requirePlans();
         SimulatedAccount().refuse(
             u"plan"_s,
             u"AccessDenied\n\n  with data.aws_vpc.selected,\n  on disks.tf line 3, in data \"aws_vpc\":\n   3: data {\n\nrefused by the simulation\n"_s);
@@ -834,6 +844,7 @@ private Q_SLOTS:
 
     void aLockCanBeReleased()
     {
+        requirePlans();
         SimulatedAccount().refuse(u"lock"_s, u"lock-1"_s);
         review(Status::Blocked);
         picture("locked");
@@ -1034,6 +1045,10 @@ instances:
             "The plan deletes vol-0123, which is not what", "Delete vol-0123");
         add("stopped", {"name: web,", "name: web, machine_type: t3.large,"}, "show",
             rewritten(R"("running")", R"("stopped")"), "web has just stopped", "");
+        const QByteArray movedAddress =
+            R"(&{"address": "aws_eip.moved", "mode": "managed", "type": "aws_eip", "name": "moved", "change": {"actions": ["update"], "before": {"instance": "i-outside", "public_ip": "203.0.113.5"}, "after": {"instance": "i-own"}}},)";
+        add("address-in-use", growth, "show", rewritten(R"("resource_changes": .)", movedAddress),
+            "203.0.113.5 was moved to i-outside", "");
         add("stale-plan", growth, "plan", R"(run "$@" && touch -d 2000-01-01 *plan)", "changed afterward",
             "");
     }
