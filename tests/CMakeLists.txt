@@ -30,7 +30,9 @@ set(broadest stateless_sample stateless_life stateless_upgrade stateless_values 
   stateserver_terraform safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
 # So do these long ones, to keep a cold run under an hour.
 set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins
-  mishaps simulated_passes class_term)
+  mishaps class_term history_short project_flows cli_dry_run deployed_after_ci account_endpoints account_answers team_names
+  removal_one_file everyday_volumes ssh_without_state slow_sources month_of_metrics reconciler_work reconciler_seeded
+  simulated_passes simulated_revocations)
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 # The tests' own AWS clients have fixed keys, so the emulator requires its random one only where a test unsets the variable.
@@ -64,7 +66,7 @@ function(csis_set_test_environment directory)
     endif()
     if(test MATCHES "^boot_qemu") # with half a core, an emulated guest does not boot in time
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 4)
-    elseif(NOT labels MATCHES "e2e|long|modules")
+    elseif(NOT labels MATCHES "e2e|long|modules|second-pass") # among those, two slots are free only at the very end
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY PROCESSORS 2)
     elseif(NOT cost)
       set_property(TEST ${test} DIRECTORY ${directory} PROPERTY COST 100) # the short tests fill the end of the run
