@@ -13,6 +13,7 @@ from lab import KEY, Lab, fault
 
 PROJECT = f"""defaults: 2
 id: lab
+uuid: 5f0c1d7e-3b52-4c8a-9e61-2a7d4b90c3f8
 region: us-east-2
 state: s3
 users:
@@ -28,7 +29,7 @@ instances:
     schedule: {{start: "08:00", stop: "18:00", time_zone: UTC}}
 """
 # What a user takes from a message. Where it offers a choice of options, that is the first.
-ADVISED_OPTION = r"[Rr]un again with (--(?:adopt|discard|release-lock) [\w-]+)"
+ADVISED_OPTION = r"(?:[Rr]un again with|release its lock: `[^`]*) (--(?:adopt|discard|release-lock) [\w-]+)"
 ADVISED_COMMAND = r"(?:[Rr]un|:) `cs-image-system (state import|state sync|bootstrap)`"
 ADVISED_REPEAT = r"(?i)(apply|run|try) again|cs-image-system (apply|destroy)"
 
@@ -152,7 +153,7 @@ class TroubledLab(Lab):
         self.assertEqual([kind for kind, ids in left.items() if ids and kind != "snapshots"], [])
 
     def interrupt(self, clean, kind):
-        """The next apply runs in another clone, which has nothing of the first."""
+        """The next apply runs in another clone, which shares only the project's UUID with the first."""
         text = self.interrupt_apply(lambda request: kind_of(request) == kind)
         self.assertTrue(text)
         print(text[-3000:], file=sys.stderr)
