@@ -56,8 +56,10 @@ EmittedFile guardsFile(const terraform::RootResult &result, const meta::MetaStat
     for (const terraform::Sanction &unfinished : aws::unfinishedResources(meta, root.name)) {
         guards.sanctions.append({unfinished.address, u"recreate"_s, unfinished.reason});
         // A security group gets its rules after its creation, so the plan only completes that.
-        if (unfinished.address.contains("aws_security_group."_L1))
+        if (unfinished.address.contains("aws_security_group."_L1)) {
             guards.sanctions.append({unfinished.address, u"ingress"_s, unfinished.reason});
+            guards.sanctions.append({unfinished.address, u"egress"_s, unfinished.reason});
+        }
     }
     guards.sanctions += options.allowedChanges;
     EmittedFile file{root.folder + u'/' + terraform::guardsFile(), gate::encodeGuards(guards), 0644, {}};

@@ -138,6 +138,12 @@ private Q_SLOTS:
         QCOMPARE(machines.standing, QStringList{u"module.instance_analysis.aws_instance.this"_s});
         QVERIFY(std::ranges::any_of(machines.sanctions, [](const gate::GuardSanction &one) { return one.address == "module.instance_left"_L1 && one.rule == "destroy"_L1; }));
     }
+    void aGroupWhoseCreationWasInterruptedMayGetItsRules()
+    {
+        const Made made = emitted({{u"meta-state/applied.yaml"_s, "roots:\n  machines: {lineage: a, serial: 1, run: r1, tainted: [aws_security_group.csis_instances]}\n"}});
+        for (const QString &rule : {u"ingress"_s, u"egress"_s})
+            QVERIFY2(gate::isAllowed(made.guards(u"machines"_s).sanctions, u"aws_security_group.csis_instances"_s, rule), qPrintable(rule));
+    }
     void whatIsAllowedIsWrittenIntoEachRoot()
     {
         const gate::GuardSanction allowed = *gate::allowedChange(u"module.storage_results=force-destroy"_s);
