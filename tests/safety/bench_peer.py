@@ -21,6 +21,7 @@ import unittest
 
 import yaml
 from lab import KEY, Lab
+from strictaws import ISSUE_KEY, KEY_LIFE
 from test_histories import readme_project
 
 LATENCY = 0.1
@@ -74,6 +75,7 @@ class Side(Lab):
         super().setUp()
         self.slow.page_size = None  # a project of this size has one page of each list in AWS
         self.env.pop("GOGC", None)
+        self.program("issue-key", ISSUE_KEY.replace(f"+ {KEY_LIFE})", "+ 3600)"))  # as long as a usual session
         self.env["CSIS_PROVIDER_MIRROR"] = real_providers(self.env["CSIS_PROVIDER_MIRROR"])
 
     def respond(self, method, target, headers, body):
