@@ -32,7 +32,8 @@ set(broadest stateless_sample stateless_life stateless_upgrade stateless_values 
 set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins
   mishaps class_term history_short project_flows cli_dry_run deployed_after_ci account_endpoints account_answers team_names
   removal_one_file everyday_volumes ssh_without_state slow_sources month_of_metrics reconciler_work reconciler_seeded
-  simulated_passes simulated_revocations)
+  statemigration account_repairs safety_instances team_reviews everyday_accounts reconciler_packages leaving own_images
+  simulated_passes simulated_revocations simulated_notices)
 
 # No test may query the instance metadata service or check for updates. GOGC saves the AWS provider CPU time.
 # The tests' own AWS clients have fixed keys, so the emulator requires its random one only where a test unsets the variable.

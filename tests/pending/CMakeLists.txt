@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-csis_test(review_runs SIMULATED SOURCES tst_remaining.cpp LABELS slow second-pass COST 190)
+csis_test(review_runs SIMULATED SOURCES tst_remaining.cpp TIMEOUT 1500 LABELS slow second-pass COST 190)
 csis_test(review_access SIMULATED SOURCES tst_access.cpp LABELS slow)
 csis_test(review_keys SIMULATED SOURCES tst_writtenkeys.cpp LABELS slow)
 if(CSIS_STUDIO)
