@@ -128,10 +128,10 @@ class LateAnswers(SmallLab):
 
     def a_plan_reads_its_state_again(self):
         hidden = self.hide_state(2)
-        self.assertEqual(self.apply().count("create"), 0)
+        self.assertEqual(self.apply("--plan-all").count("create"), 0)
         self.assertEqual(len(hidden), 2)
         self.hide_state(None)
-        text = self.cli("apply", "--yes", code=1).text
+        text = self.cli("apply", "--yes", "--plan-all", code=1).text
         self.assertIn("although this run has read one", text)
         self.assertNotIn("STATE LOST", text)
         self.intercept = lambda request: None
