@@ -3,6 +3,7 @@
 #include "app/studio/languages.h"
 #include "core/base/remedies.h"
 #include "tests/shell/userinput.h"
+#include "tests/simulation/consolechanges.h"
 #include "tests/simulation/simulatedload.h"
 #include "tests/support/program.h"
 #include "widgets/editor/linenotes.h"
@@ -327,11 +328,28 @@ private Q_SLOTS:
                 " me@laptop\n"));
         SimulatedAccount().set(u"aws_ebs_volume"_s, volumeOf("data").value(u"id").toString(), u"type"_s,
                                u"io2"_s);
+        const QJsonObject group = SimulatedAccount().named(u"aws_security_group"_s, u"csis-instances"_s);
+        SimulatedAccount().set(u"aws_security_group"_s, group[u"id"].toString(), u"ingress"_s,
+                               openToAll(group));
+        SimulatedAccount().set(u"aws_instance"_s, instanceId("web"),
+                               u"instance_initiated_shutdown_behavior"_s, u"terminate"_s);
         open();
         awaitEverything();
+        const auto entries = [this] {
+            QStringList texts;
+            for (const overview::Attention &one : window().workspace()->live()->summary()->attention)
+                texts.append(one.text);
+            return texts.join(u'\n');
+        };
+        // The status has what the listings show, and only the check asks about each resource.
+        VERIFY_HAS(entries(), "also has 22 for 0.0.0.0/0");
+        QVERIFY(!entries().contains("shutdown_behavior"_L1));
         click(window(), u"Check for drift"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(entries().contains("shutdown_behavior"_L1), qPrintable(entries()), 30'000);
+        QCOMPARE(entries().count("0.0.0.0/0"_L1), 1);
         QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window()).contains("data differs in AWS"_L1),
                                   qPrintable(visibleText(window())), 30'000);
+        picture(u"drift"_s);
         QVERIFY(!dialog());
 
         clickInRow(*m_studio, u"web"_s, u"Connect…"_s);

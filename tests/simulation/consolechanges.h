@@ -37,7 +37,7 @@ struct ConsoleChange
     }
 };
 
-inline QByteArray classProject()
+inline QByteArray projectOfEveryKind()
 {
     return R"(defaults: 2
 id: lab

@@ -72,7 +72,7 @@ class DriftTest : public QObject
 private Q_SLOTS:
     void anyOneChangeIsSeenEverywhere()
     {
-        SimulatedProject project(classProject());
+        SimulatedProject project(projectOfEveryKind());
         git(project, "init -b main");
         CSIS_ENDS_WITH(project.apply(), 0);
         git(project, "add csis.yaml meta-state tfmodules");
@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     void theAddressOfAClass()
     {
-        SimulatedProject project(classProject());
+        SimulatedProject project(projectOfEveryKind());
         CSIS_ENDS_WITH(project.apply(), 0);
         VERIFY_HAS(project.command("status").out, "203.0.113.5");
 
@@ -176,7 +176,7 @@ private Q_SLOTS:
 
     void aCloneThatHasNotPulled()
     {
-        SimulatedProject project(classProject());
+        SimulatedProject project(projectOfEveryKind());
         git(project, "init -b main");
         CSIS_ENDS_WITH(project.apply(), 0);
         git(project, "add csis.yaml meta-state tfmodules");
