@@ -330,7 +330,7 @@ private:
                 resized->log += detail + u'\n';
             else if (!isListed)
                 m_found.append({u"item.drift"_s,
-                                one.hard ? Level::Error : Level::Warning,
+                                one.hard || one.setting == "ingress"_L1 ? Level::Error : Level::Warning,
                                 item,
                                 one.kind == "builder"_L1 ? operations::DriftText::sentence(one)
                                                          : tr("%1 differs in AWS: %2").arg(one.name, detail),

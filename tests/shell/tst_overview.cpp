@@ -349,6 +349,7 @@ private Q_SLOTS:
         QCOMPARE(entries().count("0.0.0.0/0"_L1), 1);
         QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window()).contains("data differs in AWS"_L1),
                                   qPrintable(visibleText(window())), 30'000);
+        CSIS_SHOWS(window(), u"also has 22 for 0.0.0.0/0"_s); // it is not folded away
         picture(u"drift"_s);
         QVERIFY(!dialog());
 
