@@ -2002,10 +2002,6 @@
         <translation>Setzen Sie `state: archived` im Eintrag, und wenden Sie das an.</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
         <source>You may not read CloudWatch. `%1` prints the permission to ask for.</source>
         <translation>Sie dürfen CloudWatch nicht lesen. `%1` gibt die nötige Berechtigung aus.</translation>
     </message>
@@ -2088,10 +2084,6 @@
     <message>
         <source>This project has `defaults: 1`, which this version no longer runs. Upgrade csis.yaml? That keeps its settings and replaces nothing.</source>
         <translation>Dieses Projekt hat `defaults: 1`, was diese Version nicht mehr ausführt. csis.yaml aktualisieren? Die Einstellungen bleiben, und nichts wird ersetzt.</translation>
-    </message>
-    <message>
-        <source>This estimate covers instances and storages, without backups, requests, data transfer or discounts.</source>
-        <translation>Diese Schätzung umfasst Instanzen und Speicher, ohne Sicherungen, Anfragen, Datenübertragung und Rabatte.</translation>
     </message>
     <message>
         <source>Everything else stays as it is, until you delete the keys that were added:</source>
@@ -2220,6 +2212,50 @@
     <message>
         <source>To apply without a question, add --yes.</source>
         <translation>Um ohne Rückfrage anzuwenden, fügen Sie --yes hinzu.</translation>
+    </message>
+    <message>
+        <source>access --people takes no name.</source>
+        <translation>access --people nimmt keinen Namen an.</translation>
+    </message>
+    <message>
+        <source>The project has no users.</source>
+        <translation>Das Projekt hat keine Benutzer.</translation>
+    </message>
+    <message>
+        <source>no login after %1 (UTC)</source>
+        <translation>keine Anmeldung nach dem %1 (UTC)</translation>
+    </message>
+    <message>
+        <source>last day %1 (UTC)</source>
+        <translation>letzter Tag %1 (UTC)</translation>
+    </message>
+    <message>
+        <source>--until needs a date.</source>
+        <translation>--until braucht ein Datum.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether more is billed: %1</source>
+        <translation>Ob weitere Kosten anfallen, ist unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>cost: --csv and --json cannot be combined.</source>
+        <translation>cost: --csv und --json lassen sich nicht kombinieren.</translation>
+    </message>
+    <message>
+        <source>cost: --month must be from %1 to %2, because CloudWatch keeps its metrics for 15 months.</source>
+        <translation>cost: --month muss zwischen %1 und %2 liegen, weil CloudWatch seine Metriken 15 Monate aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>To check everything, run `%1`.</source>
+        <translation>Um alles zu prüfen, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>status --strict checks everything, so it takes neither names nor --quick.</source>
+        <translation>status --strict prüft alles und nimmt daher weder Namen noch --quick an.</translation>
+    </message>
+    <message>
+        <source>Add `public_keys` to their entries, and apply.</source>
+        <translation>Fügen Sie ihren Einträgen `public_keys` hinzu, und wenden Sie an.</translation>
     </message>
 </context>
 <context>
@@ -3518,10 +3554,6 @@
         <translation>bis zu %1</translation>
     </message>
     <message>
-        <source>%1, if it is restarted after each stop</source>
-        <translation>%1, wenn sie nach jedem Stopp wieder gestartet wird</translation>
-    </message>
-    <message>
         <source>If the instances run all month, the estimate of %1/month exceeds the monthly budget of %2 by %3.</source>
         <translation>Wenn die Instanzen den ganzen Monat laufen, übersteigt die Schätzung von %1/Monat das Monatsbudget von %2 um %3.</translation>
     </message>
@@ -3548,6 +3580,14 @@
     <message>
         <source>%1 vCPU-hours × %2 = %3</source>
         <translation>%1 vCPU-Stunden × %2 = %3</translation>
+    </message>
+    <message>
+        <source>%1/month + %2/hour</source>
+        <translation>%1/Monat + %2/Stunde</translation>
+    </message>
+    <message>
+        <source>%1, only when someone starts it</source>
+        <translation>%1, nur wenn jemand sie startet</translation>
     </message>
 </context>
 <context>
@@ -4546,6 +4586,10 @@
         <source>This value can only be changed in the editor.</source>
         <translation>Dieser Wert lässt sich nur im Editor ändern.</translation>
     </message>
+    <message>
+        <source>YYYY-MM-DD</source>
+        <translation>JJJJ-MM-TT</translation>
+    </message>
 </context>
 <context>
     <name>csis::forms::ListEditor</name>
@@ -4564,6 +4608,10 @@
     <message>
         <source>reorder %1 of %2</source>
         <translation>%1 von %2 umordnen</translation>
+    </message>
+    <message>
+        <source>YYYY-MM-DD, or first..last</source>
+        <translation>JJJJ-MM-TT oder von..bis</translation>
     </message>
 </context>
 <context>
@@ -5103,6 +5151,22 @@
     <message>
         <source>set %1 to %2</source>
         <translation>%1 auf %2 setzen</translation>
+    </message>
+    <message>
+        <source>remove the last day of %1</source>
+        <translation>den letzten Tag von %1 entfernen</translation>
+    </message>
+    <message>
+        <source>end the login of %1 after %2</source>
+        <translation>den Zugang von %1 nach dem %2 beenden</translation>
+    </message>
+    <message>
+        <source>warn its users before each scheduled stop</source>
+        <translation>ihre Benutzer vor jedem geplanten Stopp warnen</translation>
+    </message>
+    <message>
+        <source>end the warnings of scheduled stops</source>
+        <translation>die Warnungen vor geplanten Stopps beenden</translation>
     </message>
 </context>
 <context>
@@ -5694,6 +5758,21 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>The program &apos;%1&apos; was not found. Install it, so that it is on PATH.</source>
         <translation>Das Programm „%1“ wurde nicht gefunden. Installieren Sie es so, dass es im PATH liegt.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::live::ReadinessText</name>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>Not checked: %1. AWS denied the request or had no answer.</source>
+        <translation>Nicht geprüft: %1. AWS hat die Anfrage abgelehnt oder hatte keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Cause: %1</source>
+        <translation>Ursache: %1</translation>
     </message>
 </context>
 <context>
@@ -8830,6 +8909,81 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Storage &apos;%1&apos; has share_mode &apos;%2&apos;; expected one of (%3)</source>
         <translation>Speicher &apos;%1&apos;: `share_mode` darf nicht &apos;%2&apos; sein. Erlaubt sind: %3</translation>
     </message>
+    <message>
+        <source>The last day of the login, such as 2027-06-30. When that day ends in UTC, each instance ends the login and its sessions by itself. The home is kept.</source>
+        <translation>Der letzte Tag des Zugangs, etwa 2027-06-30. Wenn dieser Tag in UTC endet, beendet jede Instanz den Zugang und seine Sitzungen von selbst. Das Home-Verzeichnis bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Letzter Tag</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; can mean two dates; write %3 or %4</source>
+        <translation>Instanz „%1“: „%2“ kann zwei Daten bedeuten; schreiben Sie %3 oder %4</translation>
+    </message>
+    <message>
+        <source>instance &apos;%1&apos;: &apos;%2&apos; is not a date from 2020 to 2079 with year, month and day, such as %3</source>
+        <translation>Instanz „%1“: „%2“ ist kein Datum von 2020 bis 2079 mit Jahr, Monat und Tag, etwa %3</translation>
+    </message>
+    <message>
+        <source>period</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>A further start and stop of a schedule.</source>
+        <translation>Ein weiterer Start und Stopp eines Zeitplans.</translation>
+    </message>
+    <message>
+        <source>Days of the week; by default those of the schedule.</source>
+        <translation>Wochentage; standardmäßig die des Zeitplans.</translation>
+    </message>
+    <message>
+        <source>Further periods, each with `start`, `stop` and `days`. A schedule has at most 8 periods, which must not overlap.</source>
+        <translation>Weitere Zeiträume, jeder mit `start`, `stop` und `days`. Ein Zeitplan hat höchstens 8 Zeiträume, die sich nicht überschneiden dürfen.</translation>
+    </message>
+    <message>
+        <source>More periods</source>
+        <translation>Weitere Zeiträume</translation>
+    </message>
+    <message>
+        <source>The first date on which it is started, such as 2027-02-15.</source>
+        <translation>Das erste Datum, an dem sie gestartet wird, etwa 2027-02-15.</translation>
+    </message>
+    <message>
+        <source>First day</source>
+        <translation>Erster Tag</translation>
+    </message>
+    <message>
+        <source>The last date on which it is started, such as 2027-05-28. The stops go on afterward.</source>
+        <translation>Das letzte Datum, an dem sie gestartet wird, etwa 2027-05-28. Gestoppt wird sie auch danach.</translation>
+    </message>
+    <message>
+        <source>Dates on which it is not started, such as 2027-05-06, or ranges such as 2027-03-29..2027-04-09.</source>
+        <translation>Daten, an denen sie nicht gestartet wird, etwa 2027-05-06, oder Bereiche wie 2027-03-29..2027-04-09.</translation>
+    </message>
+    <message>
+        <source>Days off</source>
+        <translation>Freie Tage</translation>
+    </message>
+</context>
+<context>
+    <name>csis::model::LastDay</name>
+    <message>
+        <source>The calendar has no day %1. Write the year, the month and the day, as in 2027-06-30.</source>
+        <translation>Den Tag %1 gibt es nicht. Schreiben Sie Jahr, Monat und Tag, etwa 2027-06-30.</translation>
+    </message>
+    <message>
+        <source>%1 is before the year 2000. Correct the year.</source>
+        <translation>%1 liegt vor dem Jahr 2000. Korrigieren Sie das Jahr.</translation>
+    </message>
+    <message>
+        <source>%1 can mean two different days. Write the year, the month and the day: %2 or %3.</source>
+        <translation>%1 kann zwei verschiedene Tage bedeuten. Schreiben Sie Jahr, Monat und Tag: %2 oder %3.</translation>
+    </message>
+    <message>
+        <source>Write the last day as the year, the month and the day, as in %1.</source>
+        <translation>Schreiben Sie den letzten Tag als Jahr, Monat und Tag, etwa %1.</translation>
+    </message>
 </context>
 <context>
     <name>csis::net</name>
@@ -9740,10 +9894,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>meldet ein Problem</translation>
     </message>
     <message>
-        <source>The userdata script of %1 failed.</source>
-        <translation>Das Userdata-Skript von %1 ist fehlgeschlagen.</translation>
-    </message>
-    <message>
         <source>userdata failed</source>
         <translation>userdata fehlgeschlagen</translation>
     </message>
@@ -9766,14 +9916,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>needs a restart</source>
         <translation>braucht einen Neustart</translation>
-    </message>
-    <message>
-        <source>%1 differs in AWS: %2</source>
-        <translation>%1 weicht in AWS ab: %2</translation>
-    </message>
-    <message>
-        <source>The check for drift is incomplete: %1</source>
-        <translation>Die Suche nach Abweichungen ist unvollständig: %1</translation>
     </message>
     <message>
         <source>Add a key</source>
@@ -9823,6 +9965,271 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The last apply was stopped, and some changes are not applied.</source>
         <translation>Das letzte Anwenden wurde angehalten, und einige Änderungen sind nicht angewendet.</translation>
     </message>
+    <message>
+        <source>The full volume of %1 has been grown to %2 GiB. Its file system grows when %3 starts.</source>
+        <translation>Das volle Volume von %1 wurde auf %2 GiB vergrößert. Sein Dateisystem wächst, wenn %3 startet.</translation>
+    </message>
+    <message>
+        <source>The full volume of %1 has been grown to %2 GiB, but %3 has not reported a larger file system yet.</source>
+        <translation>Das volle Volume von %1 wurde auf %2 GiB vergrößert, aber %3 hat noch kein größeres Dateisystem gemeldet.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>grown, not reported yet</source>
+        <translation>vergrößert, noch nicht gemeldet</translation>
+    </message>
+    <message>
+        <source>The backup is overdue until AWS takes the next one. An apply repairs its policy, and a snapshot protects the data until then.</source>
+        <translation>Die Sicherung ist überfällig, bis AWS die nächste erstellt. Das Anwenden repariert ihre Richtlinie, und ein Snapshot schützt die Daten bis dahin.</translation>
+    </message>
+    <message>
+        <source>The userdata script of %1 failed, and does not run again.</source>
+        <translation>Das Userdata-Skript von %1 ist fehlgeschlagen und läuft nicht noch einmal.</translation>
+    </message>
+    <message>
+        <source>Finish the script&apos;s work on %1. Then mark it as done there with `%2`, and refresh.</source>
+        <translation>Schließen Sie die Arbeit des Skripts auf %1 ab. Markieren Sie es dann dort mit `%2` als erledigt, und aktualisieren Sie.</translation>
+    </message>
+    <message>
+        <source>Replace…</source>
+        <translation>Ersetzen…</translation>
+    </message>
+    <message>
+        <source>Fix the cause on %1. The entry stays until its next daily update succeeds.</source>
+        <translation>Beheben Sie die Ursache auf %1. Der Eintrag bleibt, bis das nächste tägliche Update gelingt.</translation>
+    </message>
+    <message>
+        <source>The last day of %1 has passed, but not every instance has been told.</source>
+        <translation>Der letzte Tag von %1 ist vorbei, aber nicht jede Instanz weiß davon.</translation>
+    </message>
+    <message>
+        <source>Show them</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>past their last day</source>
+        <translation>nach ihrem letzten Tag</translation>
+    </message>
+    <message>
+        <source>Import a list with keys…</source>
+        <translation>Liste mit Schlüsseln importieren…</translation>
+    </message>
+    <message>
+        <source>without a key</source>
+        <translation>ohne Schlüssel</translation>
+    </message>
+    <message>
+        <source>AWS reports that %1 has failed. Restore it from a backup.</source>
+        <translation>AWS meldet, dass %1 ausgefallen ist. Stellen Sie es aus einer Sicherung wieder her.</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 is no longer attached to %2, which cannot reach its data.</source>
+        <translation>%1 ist nicht mehr an %2 angeschlossen, wo seine Daten nun fehlen.</translation>
+    </message>
+    <message>
+        <source>detached in AWS</source>
+        <translation>in AWS getrennt</translation>
+    </message>
+    <message>
+        <source>%1 is stopped in its scheduled hours, which began %2.</source>
+        <translation>%1 ist in seiner geplanten Zeit gestoppt (Beginn: %2).</translation>
+    </message>
+    <message>
+        <source>off in its scheduled hours</source>
+        <translation>in der geplanten Zeit aus</translation>
+    </message>
+    <message>
+        <source>Port %1 of %2 is open to the internet, which the project does not allow.</source>
+        <translation>Port %1 von %2 ist zum Internet offen, was das Projekt nicht erlaubt.</translation>
+    </message>
+    <message>
+        <source>port %1 is open to the internet</source>
+        <translation>Port %1 ist zum Internet offen</translation>
+    </message>
+    <message>
+        <source>Ports, schedules and policies can be checked after the next apply.</source>
+        <translation>Ports, Zeitpläne und Richtlinien lassen sich nach dem nächsten Anwenden prüfen.</translation>
+    </message>
+    <message>
+        <source>Some ports, schedules or policies could not be read.</source>
+        <translation>Einige Ports, Zeitpläne oder Richtlinien konnten nicht gelesen werden.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::Budget</name>
+    <message>
+        <source>Nothing is stopped for you. The entry stays until the month ends, or until you raise the budget.</source>
+        <translation>Nichts wird für Sie gestoppt. Der Eintrag bleibt bis zum Monatsende oder bis Sie das Budget erhöhen.</translation>
+    </message>
+    <message>
+        <source>The budget of %1 is spent: AWS reports %2 this month for the whole account.</source>
+        <translation>Das Budget von %1 ist aufgebraucht: AWS meldet diesen Monat %2 für das ganze Konto.</translation>
+    </message>
+    <message>
+        <source>The budget of %1 is spent: the project has cost about %2 this month.</source>
+        <translation>Das Budget von %1 ist aufgebraucht: Das Projekt hat diesen Monat etwa %2 gekostet.</translation>
+    </message>
+    <message>
+        <source>At this rate, the budget of %1 is used up on %2.</source>
+        <translation>Bei diesem Verbrauch ist das Budget von %1 am %2 aufgebraucht.</translation>
+    </message>
+    <message>
+        <source>%1 is %2% of it.</source>
+        <translation>%1 macht %2 % davon aus.</translation>
+    </message>
+    <message>
+        <source>The entry stays until the forecast is within the budget. Shorten a schedule, add idle stop, or raise the budget.</source>
+        <translation>Der Eintrag bleibt, bis die Prognose im Budget liegt. Kürzen Sie einen Zeitplan, fügen Sie einen Leerlaufstopp hinzu oder erhöhen Sie das Budget.</translation>
+    </message>
+    <message>
+        <source>Show the cost</source>
+        <translation>Kosten anzeigen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::Condition</name>
+    <message>
+        <source>1 thing needs you</source>
+        <translation>1 offener Punkt</translation>
+    </message>
+    <message>
+        <source>%1 things need you</source>
+        <translation>%1 offene Punkte</translation>
+    </message>
+    <message>
+        <source>Nothing needs you</source>
+        <translation>Nichts zu tun</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>Teilweise geprüft</translation>
+    </message>
+    <message>
+        <source>states</source>
+        <translation>Zustände</translation>
+    </message>
+    <message>
+        <source>ports</source>
+        <translation>Ports</translation>
+    </message>
+    <message>
+        <source>settings</source>
+        <translation>Einstellungen</translation>
+    </message>
+    <message>
+        <source>disks</source>
+        <translation>Datenträger</translation>
+    </message>
+    <message>
+        <source>backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>budget</source>
+        <translation>Budget</translation>
+    </message>
+    <message>
+        <source>some %1</source>
+        <translation>einige %1</translation>
+    </message>
+    <message>
+        <source>not checked: %1</source>
+        <translation>nicht geprüft: %1</translation>
+    </message>
+    <message>
+        <source>checked: %1</source>
+        <translation>geprüft: %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::Grouping</name>
+    <message>
+        <source>These were applied, but do not exist in AWS: %1.</source>
+        <translation>Diese wurden angewendet, existieren aber nicht in AWS: %1.</translation>
+    </message>
+    <message>
+        <source>These have another type or size in AWS: %1.</source>
+        <translation>Diese haben in AWS einen anderen Typ oder eine andere Größe: %1.</translation>
+    </message>
+    <message>
+        <source>There are several changes in AWS that concern %1.</source>
+        <translation>Es gibt mehrere Änderungen in AWS, die %1 betreffen.</translation>
+    </message>
+    <message>
+        <source>These have a port that is open to the internet, which the project does not allow: %1.</source>
+        <translation>Diese haben einen zum Internet offenen Port, was das Projekt nicht erlaubt: %1.</translation>
+    </message>
+    <message>
+        <source>These volumes are no longer attached: %1.</source>
+        <translation>Diese Volumes sind nicht mehr angeschlossen: %1.</translation>
+    </message>
+    <message>
+        <source>These have this project&apos;s tag and are billed, but have no record: %1.</source>
+        <translation>Diese tragen das Tag dieses Projekts und werden berechnet, sind aber nicht verzeichnet: %1.</translation>
+    </message>
+    <message>
+        <source>These are stopped in their scheduled hours: %1.</source>
+        <translation>Diese sind in ihrer geplanten Zeit gestoppt: %1.</translation>
+    </message>
+    <message>
+        <source>These stopped although nobody asked for it: %1.</source>
+        <translation>Diese wurden gestoppt, ohne dass es jemand verlangt hat: %1.</translation>
+    </message>
+    <message>
+        <source>The disks of %1 are nearly full.</source>
+        <translation>Die Datenträger von %1 sind fast voll.</translation>
+    </message>
+    <message>
+        <source>The disks of %1 have been grown, but that is not reported yet.</source>
+        <translation>Die Datenträger von %1 wurden vergrößert, aber das ist noch nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>These report a problem: %1.</source>
+        <translation>Diese melden ein Problem: %1.</translation>
+    </message>
+    <message>
+        <source>The userdata script failed on %1.</source>
+        <translation>Das Userdata-Skript ist auf %1 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>These ran out of memory: %1.</source>
+        <translation>Diesen ist der Arbeitsspeicher ausgegangen: %1.</translation>
+    </message>
+    <message>
+        <source>The security updates of %1 fail.</source>
+        <translation>Die Sicherheitsupdates von %1 schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>Some security updates of %1 take effect only after a restart.</source>
+        <translation>Einige Sicherheitsupdates von %1 wirken erst nach einem Neustart.</translation>
+    </message>
+    <message>
+        <source>These have an old AMI, and get no security updates: %1.</source>
+        <translation>Diese haben ein altes AMI und erhalten keine Sicherheitsupdates: %1.</translation>
+    </message>
+    <message>
+        <source>Show %1</source>
+        <translation>%1 anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::overview::Health</name>
@@ -9864,6 +10271,313 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
+    <name>csis::overview::ItemFacts</name>
+    <message>
+        <source>Next apply</source>
+        <translation>Nächstes Anwenden</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>not known: %1</source>
+        <translation>unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>off</source>
+        <translation>aus</translation>
+    </message>
+    <message>
+        <source>failing: %1</source>
+        <translation>schlagen fehl: %1</translation>
+    </message>
+    <message>
+        <source>none has finished yet</source>
+        <translation>noch keines abgeschlossen</translation>
+    </message>
+    <message>
+        <source>installed %1</source>
+        <translation>installiert %1</translation>
+    </message>
+    <message>
+        <source>Logged in</source>
+        <translation>Angemeldet</translation>
+    </message>
+    <message>
+        <source>Stopped</source>
+        <translation>Gestoppt</translation>
+    </message>
+    <message>
+        <source>Idle stop</source>
+        <translation>Leerlaufstopp</translation>
+    </message>
+    <message>
+        <source>after %1 minutes</source>
+        <translation>nach %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Schedule</source>
+        <translation>Zeitplan</translation>
+    </message>
+    <message>
+        <source>changed or deleted in AWS</source>
+        <translation>in AWS geändert oder gelöscht</translation>
+    </message>
+    <message>
+        <source>SSH</source>
+        <translation>SSH</translation>
+    </message>
+    <message>
+        <source>Root volume</source>
+        <translation>Root-Volume</translation>
+    </message>
+    <message>
+        <source>Mounts</source>
+        <translation>Einhängungen</translation>
+    </message>
+    <message>
+        <source>Updates</source>
+        <translation>Updates</translation>
+    </message>
+    <message>
+        <source>Userdata</source>
+        <translation>Userdata</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>failed with exit code %1</source>
+        <translation>mit Exit-Code %1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>still running</source>
+        <translation>läuft noch</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>Bericht</translation>
+    </message>
+    <message>
+        <source>Used</source>
+        <translation>Belegt</translation>
+    </message>
+    <message>
+        <source>Belongs on</source>
+        <translation>Gehört an</translation>
+    </message>
+    <message>
+        <source>Mounted on</source>
+        <translation>Eingehängt auf</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>Snapshots</translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation>Dieser Monat</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>%1 an hour</source>
+        <translation>%1/Std.</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>Preis</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::LedgerText</name>
+    <message>
+        <source>d MMMM</source>
+        <extracomment>The format of a day and its month</extracomment>
+        <translation>d. MMMM</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Backups of %1</source>
+        <translation>Sicherungen von %1</translation>
+    </message>
+    <message>
+        <source>Snapshots: %1</source>
+        <translation>Snapshots: %1</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>Instanz</translation>
+    </message>
+    <message>
+        <source>Storage</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>EBS volume</source>
+        <translation>EBS-Volume</translation>
+    </message>
+    <message>
+        <source>EFS file system</source>
+        <translation>EFS-Dateisystem</translation>
+    </message>
+    <message>
+        <source>S3 bucket</source>
+        <translation>S3-Bucket</translation>
+    </message>
+    <message>
+        <source>AWS Backup</source>
+        <translation>AWS Backup</translation>
+    </message>
+    <message>
+        <source>1 snapshot</source>
+        <translation>1 Snapshot</translation>
+    </message>
+    <message>
+        <source>%1 snapshots</source>
+        <translation>%1 Snapshots</translation>
+    </message>
+    <message>
+        <source>Fixed address</source>
+        <translation>Feste Adresse</translation>
+    </message>
+    <message>
+        <source>VPC endpoint</source>
+        <translation>VPC-Endpunkt</translation>
+    </message>
+    <message>
+        <source>AMI</source>
+        <translation>AMI</translation>
+    </message>
+    <message>
+        <source>%1 hours</source>
+        <translation>%1 Stunden</translation>
+    </message>
+    <message>
+        <source>%1 GiB</source>
+        <translation>%1 GiB</translation>
+    </message>
+    <message>
+        <source>Running hours</source>
+        <translation>Laufzeit</translation>
+    </message>
+    <message>
+        <source>Root volume</source>
+        <translation>Root-Volume</translation>
+    </message>
+    <message>
+        <source>Volume</source>
+        <translation>Volume</translation>
+    </message>
+    <message>
+        <source>Provisioned IOPS</source>
+        <translation>Bereitgestellte IOPS</translation>
+    </message>
+    <message>
+        <source>Provisioned throughput</source>
+        <translation>Bereitgestellter Durchsatz</translation>
+    </message>
+    <message>
+        <source>Public IPv4 address</source>
+        <translation>Öffentliche IPv4-Adresse</translation>
+    </message>
+    <message>
+        <source>Surplus CPU credits</source>
+        <translation>Zusätzliche CPU-Credits</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>Budget</translation>
+    </message>
+    <message>
+        <source>as it is set today</source>
+        <translation>wie heute festgelegt</translation>
+    </message>
+    <message>
+        <source>spent by the whole account</source>
+        <translation>vom ganzen Konto aufgebraucht</translation>
+    </message>
+    <message>
+        <source>exceeded by %1</source>
+        <translation>um %1 überschritten</translation>
+    </message>
+    <message>
+        <source>used up on %1 at this rate</source>
+        <translation>bei diesem Verbrauch am %1 aufgebraucht</translation>
+    </message>
+    <message>
+        <source>%1 to spare at this rate</source>
+        <translation>bei diesem Verbrauch bleiben %1 übrig</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>estimated at today&apos;s prices</source>
+        <translation>zu heutigen Preisen geschätzt</translation>
+    </message>
+    <message>
+        <source>So far this month</source>
+        <translation>Bisher in diesem Monat</translation>
+    </message>
+    <message>
+        <source>estimated</source>
+        <translation>geschätzt</translation>
+    </message>
+    <message>
+        <source>Forecast</source>
+        <translation>Prognose</translation>
+    </message>
+    <message>
+        <source>by %1</source>
+        <translation>bis zum %1</translation>
+    </message>
+    <message>
+        <source>Whole account</source>
+        <translation>Ganzes Konto</translation>
+    </message>
+    <message>
+        <source>so far, as AWS reports it</source>
+        <translation>bisher, laut AWS</translation>
+    </message>
+    <message>
+        <source>These are estimates by the day in UTC, without requests, data transfer, discounts or taxes.</source>
+        <translation>Dies sind Schätzungen je Tag in UTC, ohne Anfragen, Datenübertragung, Rabatte und Steuern.</translation>
+    </message>
+    <message>
+        <source>Snapshots, addresses and endpoints that no longer exist are missing.</source>
+        <translation>Snapshots, Adressen und Endpunkte, die es nicht mehr gibt, fehlen.</translation>
+    </message>
+    <message>
+        <source>The forecast follows the schedules and the use of the last seven days.</source>
+        <translation>Die Prognose folgt den Zeitplänen und der Nutzung der letzten sieben Tage.</translation>
+    </message>
+</context>
+<context>
     <name>csis::overview::OverviewText</name>
     <message>
         <source>It is not known what runs</source>
@@ -9888,10 +10602,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>about %1 so far this month</source>
         <translation>bisher etwa %1 in diesem Monat</translation>
-    </message>
-    <message>
-        <source>about %1 so far this month, without %2</source>
-        <translation>bisher etwa %1 in diesem Monat, ohne %2</translation>
     </message>
     <message>
         <source>cost so far unknown</source>
@@ -10037,6 +10747,181 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>SSH is open to %1 at %2.</source>
         <translation>SSH ist für %1 unter %2 offen.</translation>
     </message>
+    <message>
+        <source>at least %1 so far this month</source>
+        <translation>bisher mindestens %1 in diesem Monat</translation>
+    </message>
+    <message>
+        <source>its schedule was changed in AWS</source>
+        <translation>der Zeitplan wurde in AWS geändert</translation>
+    </message>
+    <message>
+        <source>%1 of %2 GiB</source>
+        <translation>%1 von %2 GiB</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::PeopleText</name>
+    <message>
+        <source>Person</source>
+        <translation>Person</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Sudo</source>
+        <translation>Sudo</translation>
+    </message>
+    <message>
+        <source>SSH keys</source>
+        <translation>SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Last login</source>
+        <translation>Letzte Anmeldung</translation>
+    </message>
+    <message>
+        <source>Home</source>
+        <translation>Home</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Letzter Tag</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Ausstehend</translation>
+    </message>
+    <message>
+        <source>no instance</source>
+        <translation>keine Instanz</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 Instanzen</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation>nein</translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation>ja</translation>
+    </message>
+    <message>
+        <source>on %1 of %2</source>
+        <translation>auf %1 von %2</translation>
+    </message>
+    <message>
+        <source>no key</source>
+        <translation>kein Schlüssel</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>logged in</source>
+        <translation>angemeldet</translation>
+    </message>
+    <message>
+        <source>none since %1</source>
+        <translation>keine seit %1</translation>
+    </message>
+    <message>
+        <source>%1, not in effect</source>
+        <translation>%1, nicht wirksam</translation>
+    </message>
+    <message>
+        <source>%1, ended</source>
+        <translation>%1, beendet</translation>
+    </message>
+    <message>
+        <source>%1 is over, but the login may still work on %2.</source>
+        <translation>Der %1 ist vorbei, aber die Anmeldung auf %2 ist vielleicht noch möglich.</translation>
+    </message>
+    <message>
+        <source>%1 is not yet in effect on %2.</source>
+        <translation>Der %1 ist auf %2 noch nicht wirksam.</translation>
+    </message>
+    <message>
+        <source>The login ended after %1, at midnight UTC (%2 your time). The home is kept.</source>
+        <translation>Der Zugang endete nach dem %1 um Mitternacht UTC (%2 Ihrer Zeit). Das Home-Verzeichnis bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>The login ends after %1, at midnight UTC (%2 your time). The home is kept.</source>
+        <translation>Der Zugang endet nach dem %1 um Mitternacht UTC (%2 Ihrer Zeit). Das Home-Verzeichnis bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>Instanz</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>Konto</translation>
+    </message>
+    <message>
+        <source>Reported</source>
+        <translation>Gemeldet</translation>
+    </message>
+    <message>
+        <source>not created yet</source>
+        <translation>noch nicht angelegt</translation>
+    </message>
+    <message>
+        <source>ended</source>
+        <translation>beendet</translation>
+    </message>
+    <message>
+        <source>sudo</source>
+        <translation>sudo</translation>
+    </message>
+    <message>
+        <source>login</source>
+        <translation>Anmeldung</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 on EFS (%2)</source>
+        <translation>%1 auf EFS (%2)</translation>
+    </message>
+    <message>
+        <source>no report</source>
+        <translation>kein Bericht</translation>
+    </message>
+    <message>
+        <source>Logins and homes were reported %1.</source>
+        <translation>Anmeldungen und Home-Verzeichnisse wurden %1 gemeldet.</translation>
+    </message>
+    <message>
+        <source>Logins and homes were reported between %1 and %2.</source>
+        <translation>Anmeldungen und Home-Verzeichnisse wurden zuerst %1 und zuletzt %2 gemeldet.</translation>
+    </message>
+    <message>
+        <source>Logins and homes on %1 are unknown.</source>
+        <translation>Anmeldungen und Home-Verzeichnisse auf %1 sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>gerade eben</translation>
+    </message>
+    <message>
+        <source>%1 minutes ago</source>
+        <translation>vor %1 Minuten</translation>
+    </message>
+    <message>
+        <source>%1 hours ago</source>
+        <translation>vor %1 Stunden</translation>
+    </message>
+    <message>
+        <source>%1 days ago</source>
+        <translation>vor %1 Tagen</translation>
+    </message>
 </context>
 <context>
     <name>csis::overview::Savings</name>
@@ -10061,10 +10946,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>ein Leerlaufstopp spart bis zu %1 im Monat</translation>
     </message>
     <message>
-        <source>No instance has used %1 for %2 days. Archiving it keeps its data, and would save up to %3 a month.</source>
-        <translation>Seit %2 Tagen hat keine Instanz %1 verwendet. Archivieren erhält die Daten und spart bis zu %3 im Monat.</translation>
-    </message>
-    <message>
         <source>Archive…</source>
         <translation>Archivieren …</translation>
     </message>
@@ -10087,6 +10968,41 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Delete…</source>
         <translation>Löschen …</translation>
+    </message>
+    <message>
+        <source>No instance has used %1 for %2 days. Archiving it would save up to %3 a month.</source>
+        <translation>Seit %2 Tagen hat keine Instanz %1 verwendet. Archivieren spart bis zu %3 im Monat.</translation>
+    </message>
+    <message>
+        <source>A snapshot then keeps its data, and costs up to %1 a month.</source>
+        <translation>Ein Snapshot erhält dann die Daten und kostet bis zu %1 im Monat.</translation>
+    </message>
+    <message>
+        <source>A snapshot then keeps its data, and is billed by its size.</source>
+        <translation>Ein Snapshot erhält dann die Daten und wird nach seiner Größe abgerechnet.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::overview::SnapshotLabel</name>
+    <message>
+        <source>scheduled backup</source>
+        <translation>geplante Sicherung</translation>
+    </message>
+    <message>
+        <source>taken manually</source>
+        <translation>manuell erstellt</translation>
+    </message>
+    <message>
+        <source>before a move</source>
+        <translation>vor einem Umzug</translation>
+    </message>
+    <message>
+        <source>before archiving</source>
+        <translation>vor dem Archivieren</translation>
+    </message>
+    <message>
+        <source>before a rollback or deletion</source>
+        <translation>vor dem Zurücksetzen oder Löschen</translation>
     </message>
 </context>
 <context>
@@ -10431,6 +11347,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1 lose access to %2, and their sessions end.</source>
         <translation>%1 verlieren den Zugang zu %2, und ihre Sitzungen enden.</translation>
+    </message>
+    <message>
+        <source>The last day of %1 on %2 is %3 (UTC). After it, their login and sessions end.</source>
+        <translation>Der letzte Tag von %1 auf %2 ist der %3 (UTC). Danach enden der Zugang und die Sitzungen.</translation>
+    </message>
+    <message>
+        <source>The last day of %1 on %2 is %3 (UTC). After it, their logins and sessions end.</source>
+        <translation>Der letzte Tag von %1 auf %2 ist der %3 (UTC). Danach enden ihre Zugänge und Sitzungen.</translation>
+    </message>
+    <message>
+        <source>%1 can log in to %2 also after %3, which was their last day.</source>
+        <translation>%1 kann sich auf %2 auch nach dem bisher letzten Tag anmelden, dem %3.</translation>
+    </message>
+    <message>
+        <source>%1 can log in to %2 also after %3, which was the last day of each.</source>
+        <translation>%1 können sich auf %2 auch nach ihrem bisher letzten Tag anmelden, dem %3.</translation>
     </message>
 </context>
 <context>
@@ -11128,6 +12060,22 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>It is ephemeral, but an earlier run did not remove it. It is billed until it is removed.</source>
         <translation>Sie ist kurzlebig, aber ein früherer Lauf hat sie nicht entfernt. Sie wird berechnet, bis sie entfernt ist.</translation>
     </message>
+    <message>
+        <source>from %1</source>
+        <translation>ab %1</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>except %1</source>
+        <translation>außer %1</translation>
+    </message>
+    <message>
+        <source>The snapshot keeps its data, and costs up to %1 a month.</source>
+        <translation>Der Snapshot erhält die Daten und kostet bis zu %1 im Monat.</translation>
+    </message>
 </context>
 <context>
     <name>csis::people::ListColumns</name>
@@ -11221,11 +12169,54 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     </message>
 </context>
 <context>
-    <name>csis::people::UserAddition</name>
+    <name>csis::people::RowResult</name>
     <message>
-        <source>Row %1 has the same login name. Remove one of them.</source>
-        <translation>Zeile %1 hat denselben Anmeldenamen. Entfernen Sie eine der beiden.</translation>
+        <source>Administrator.</source>
+        <translation>Administrator.</translation>
     </message>
+    <message>
+        <source>new</source>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>updated</source>
+        <translation>geändert:</translation>
+    </message>
+    <message>
+        <source>already there</source>
+        <translation>schon vorhanden</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>doppelt</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>bad</source>
+        <translation>fehlerhaft</translation>
+    </message>
+    <message>
+        <source>not on the list</source>
+        <translation>nicht auf der Liste</translation>
+    </message>
+    <message>
+        <source>to be removed</source>
+        <translation>wird entfernt</translation>
+    </message>
+    <message>
+        <source>Row %1 (%2): %3</source>
+        <translation>Zeile %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Row %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::UserAddition</name>
     <message>
         <source>%1 is in the project already, and stays as it is.</source>
         <translation>%1 ist bereits im Projekt und bleibt unverändert.</translation>
@@ -11251,16 +12242,8 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>%1 kann nicht zurückgeholt werden, weil der Name nicht unter den hinzuzufügenden Personen ist.</translation>
     </message>
     <message>
-        <source>This row is skipped. A removed user had this login name with other keys, and this person would get their files. For a new person, choose another login name.</source>
-        <translation>Diese Zeile wird übersprungen. Ein entfernter Benutzer hatte diesen Anmeldenamen mit anderen Schlüsseln, und diese Person bekäme seine Dateien. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
-    </message>
-    <message>
         <source>For the same person, add --restore-access %1.</source>
         <translation>Für dieselbe Person ergänzen Sie --restore-access %1.</translation>
-    </message>
-    <message>
-        <source>For the same person, enter the name under “Bring back”.</source>
-        <translation>Für dieselbe Person tragen Sie den Namen unter „Zurückholen“ ein.</translation>
     </message>
     <message>
         <source>This row has a key that was removed from the project. It stays removed.</source>
@@ -11273,10 +12256,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>%1 is in the project already, as %2.</source>
         <translation>%1 ist bereits im Projekt, als %2.</translation>
-    </message>
-    <message>
-        <source>%1 (with a key of %2)</source>
-        <translation>%1 (mit einem Schlüssel von %2)</translation>
     </message>
     <message>
         <source>%1 was removed, and comes back with the same files.</source>
@@ -11295,24 +12274,95 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Beim nächsten Anwenden müssen Sie das bestätigen.</translation>
     </message>
     <message>
-        <source>These people were removed from the project, and are skipped: %1.</source>
-        <translation>Diese Personen wurden aus dem Projekt entfernt und werden übersprungen: %1.</translation>
+        <source>Row %1 has the same person.</source>
+        <translation>Zeile %1 enthält dieselbe Person.</translation>
     </message>
     <message>
-        <source>To bring one back, add --restore-access NAME.</source>
-        <translation>Um jemanden zurückzuholen, ergänzen Sie --restore-access NAME.</translation>
+        <source>You have left this row out.</source>
+        <translation>Sie haben diese Zeile ausgelassen.</translation>
     </message>
     <message>
-        <source>To bring one back, enter the name under “Bring back”.</source>
-        <translation>Um jemanden zurückzuholen, tragen Sie den Namen unter „Zurückholen“ ein.</translation>
+        <source>Row %1 has the same login name with other answers.</source>
+        <translation>Zeile %1 hat denselben Anmeldenamen mit anderen Angaben.</translation>
+    </message>
+    <message>
+        <source>Delete the wrong row, or change its login name.</source>
+        <translation>Löschen Sie die falsche Zeile, oder ändern Sie ihren Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>Tick the right row, or change a login name.</source>
+        <translation>Haken Sie die richtige Zeile an, oder ändern Sie einen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>This row has %1.</source>
+        <translation>Diese Zeile enthält %1.</translation>
+    </message>
+    <message>
+        <source>This user was removed from the project.</source>
+        <translation>Dieser Benutzer wurde aus dem Projekt entfernt.</translation>
+    </message>
+    <message>
+        <source>A removed user had this login name with other keys, and this person would get their files. For a new person, choose another login name.</source>
+        <translation>Ein entfernter Benutzer hatte diesen Anmeldenamen mit anderen Schlüsseln, und diese Person bekäme seine Dateien. Wählen Sie für eine neue Person einen anderen Anmeldenamen.</translation>
+    </message>
+    <message>
+        <source>To bring the same person back, add --restore-access %1.</source>
+        <translation>Um dieselbe Person zurückzuholen, geben Sie --restore-access %1 an.</translation>
+    </message>
+    <message>
+        <source>To bring the same person back, tick the row.</source>
+        <translation>Um dieselbe Person zurückzuholen, haken Sie die Zeile an.</translation>
+    </message>
+    <message>
+        <source>The keys will come from the account %1 on %2.</source>
+        <translation>Die Schlüssel werden vom Konto %1 bei %2 geholt.</translation>
+    </message>
+    <message>
+        <source>A list does not change the last day of an administrator.</source>
+        <translation>Eine Liste ändert den letzten Tag eines Administrators nicht.</translation>
+    </message>
+    <message>
+        <source>The last day changes from %1 to %2.</source>
+        <translation>Der letzte Tag ändert sich von %1 auf %2.</translation>
+    </message>
+    <message>
+        <source>The last day becomes %1.</source>
+        <translation>Der letzte Tag wird %1.</translation>
+    </message>
+    <message>
+        <source>This row has a key of %1, who was removed from the project.</source>
+        <translation>Diese Zeile enthält einen Schlüssel des Benutzers %1, der aus dem Projekt entfernt wurde.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::people::UserImport</name>
+    <message>
+        <source>A bad row without a login name could be theirs.</source>
+        <translation>Eine fehlerhafte Zeile ohne Anmeldenamen könnte zu dieser Person gehören.</translation>
+    </message>
+    <message>
+        <source>This user is not on the list, and is removed from the project.</source>
+        <translation>Dieser Benutzer steht nicht auf der Liste und wird aus dem Projekt entfernt.</translation>
+    </message>
+    <message>
+        <source>This user stays, unless you tick the row for removal.</source>
+        <translation>Dieser Benutzer bleibt, sofern Sie die Zeile nicht zum Entfernen anhaken.</translation>
+    </message>
+    <message>
+        <source>This removes %1.</source>
+        <translation>Das entfernt %1.</translation>
     </message>
     <message>
         <source>The project would have %1 users, which is more than the tags of an instance can list. They hold about 260. Give each instance its own `users`, or add fewer people.</source>
         <translation>Das Projekt hätte %1 Benutzer, mehr als die Tags einer Instanz aufzählen können. Sie fassen etwa 260. Geben Sie jeder Instanz eigene `users`, oder fügen Sie weniger Personen hinzu.</translation>
     </message>
     <message>
-        <source>%1 people on the list are in the project already, and stay as they are.</source>
-        <translation>%1 Personen auf der Liste sind bereits im Projekt und bleiben unverändert.</translation>
+        <source>1 row: %1.</source>
+        <translation>1 Zeile: %1.</translation>
+    </message>
+    <message>
+        <source>%1 rows: %2.</source>
+        <translation>%1 Zeilen: %2.</translation>
     </message>
 </context>
 <context>
@@ -11328,14 +12378,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>After the login name, write an SSH public key, github:NAME, gitlab:NAME or admin. Other columns need a header row.</source>
         <translation>Schreiben Sie nach dem Anmeldenamen einen öffentlichen SSH-Schlüssel, github:NAME, gitlab:NAME oder admin. Andere Spalten brauchen eine Kopfzeile.</translation>
-    </message>
-    <message>
-        <source>Row %1 (%2): %3</source>
-        <translation>Zeile %1 (%2): %3</translation>
-    </message>
-    <message>
-        <source>Row %1: %2</source>
-        <translation>Zeile %1: %2</translation>
     </message>
     <message>
         <source>A list can have %1 people and 1 MiB at most. Split it.</source>
@@ -11366,16 +12408,44 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Nach einem Schlüssel ist „admin“ nur dessen Kommentar. Für einen Administrator schreiben Sie es vor den Schlüssel.</translation>
     </message>
     <message>
-        <source>These rows are not read as people: %1.</source>
-        <translation>Diese Zeilen werden nicht als Personen gelesen: %1.</translation>
-    </message>
-    <message>
         <source>A list can have %1 columns at most. Delete those that are not needed.</source>
         <translation>Eine Liste kann höchstens %1 Spalten haben. Löschen Sie die nicht benötigten.</translation>
     </message>
     <message>
         <source>A name looks like an encrypted value. Write the name itself.</source>
         <translation>Ein Name sieht wie ein verschlüsselter Wert aus. Schreiben Sie den Namen selbst.</translation>
+    </message>
+    <message>
+        <source>“%1” is read as a title or a total.</source>
+        <translation>„%1“ wird als Überschrift oder Summe gelesen.</translation>
+    </message>
+    <message>
+        <source>This row is above the header. Move the header to the top.</source>
+        <translation>Diese Zeile steht über der Kopfzeile. Verschieben Sie die Kopfzeile an den Anfang.</translation>
+    </message>
+    <message>
+        <source>“%1” is above the header.</source>
+        <translation>„%1“ steht über der Kopfzeile.</translation>
+    </message>
+    <message>
+        <source>“%1” repeats the header.</source>
+        <translation>„%1“ wiederholt die Kopfzeile.</translation>
+    </message>
+    <message>
+        <source>“%1” is the test student of Canvas.</source>
+        <translation>„%1“ ist der Teststudent von Canvas.</translation>
+    </message>
+    <message>
+        <source>“%1” is a comment.</source>
+        <translation>„%1“ ist ein Kommentar.</translation>
+    </message>
+    <message>
+        <source>Write a date such as 2027-06-30. Without one, nobody&apos;s last day changes.</source>
+        <translation>Geben Sie ein Datum wie 2027-06-30 an. Ohne Datum ändert sich für niemanden der letzte Tag.</translation>
+    </message>
+    <message>
+        <source>The last day is in the past, so nobody could log in. Check the year.</source>
+        <translation>Der letzte Tag liegt in der Vergangenheit, daher könnte sich niemand anmelden. Prüfen Sie das Jahr.</translation>
     </message>
 </context>
 <context>
@@ -12406,10 +13476,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Das Subnetz %1 liegt in der Zone %2, nicht in %3.</translation>
     </message>
     <message>
-        <source>Not checked: %1</source>
-        <translation>Nicht geprüft: %1</translation>
-    </message>
-    <message>
         <source>The account was not checked with this region and profile. Check it again.</source>
         <translation>Das Konto wurde mit dieser Region und diesem Profil nicht geprüft. Prüfen Sie es erneut.</translation>
     </message>
@@ -12892,10 +13958,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>`days` is empty; name a day, or remove the key for every day</source>
         <translation>`days` ist leer; nennen Sie einen Tag, oder entfernen Sie den Schlüssel für jeden Tag</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not a known time zone; use an IANA name such as Europe/Berlin</source>
-        <translation>„%1“ ist keine bekannte Zeitzone; verwenden Sie einen IANA-Namen wie Europe/Berlin</translation>
     </message>
     <message>
         <source>runtime &apos;%1&apos;: `ignore_tags` covers the tag %2, which CSIS Studio manages; use a longer prefix or exact keys</source>
@@ -13941,6 +15003,74 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>The name &apos;%1&apos; becomes an OpenTofu identifier, which cannot have “%2” in that position. Use letters, digits and hyphens, and begin with a letter.</source>
         <translation>Der Name &apos;%1&apos; wird zu einem OpenTofu-Bezeichner, der an dieser Stelle kein „%2“ haben darf. Verwenden Sie Buchstaben, Ziffern und Bindestriche, und beginnen Sie mit einem Buchstaben.</translation>
     </message>
+    <message>
+        <source>user &apos;%1&apos;: `until` is not a day. %2</source>
+        <translation>Benutzer &apos;%1&apos;: `until` ist kein Tag. %2</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: nothing would end the login on %2; `until` needs `config.live_updates: true` and `session_mechanism: ssm`</source>
+        <translation>Benutzer &apos;%1&apos;: Nichts würde den Zugang auf %2 beenden; `until` braucht `config.live_updates: true` und `session_mechanism: ssm`</translation>
+    </message>
+    <message>
+        <source>user &apos;%1&apos;: `until` does not end the login on %2, because this project does not manage that account; end it in the AMI or in the identity system</source>
+        <translation>Benutzer &apos;%1&apos;: `until` beendet den Zugang auf %2 nicht, weil dieses Projekt das Konto nicht verwaltet; beenden Sie ihn im AMI oder im Identitätssystem</translation>
+    </message>
+    <message>
+        <source>whether the snapshots and AMIs exist</source>
+        <translation>ob die Snapshots und AMIs existieren</translation>
+    </message>
+    <message>
+        <source>`%1` has no effect, so %2 would keep access. To end it after that day, rename the key to `until`.</source>
+        <translation>`%1` hat keine Wirkung, %2 behielte also den Zugang. Um ihn nach diesem Tag zu beenden, benennen Sie den Schlüssel in `until` um.</translation>
+    </message>
+    <message>
+        <source>Nobody can log in with key %1 of `%2`. %3</source>
+        <translation>Mit Schlüssel %1 von `%2` kann sich niemand anmelden. %3</translation>
+    </message>
+    <message>
+        <source>a period needs `start`, `stop`, or both with different times</source>
+        <translation>Ein Zeitraum braucht `start`, `stop` oder beides mit verschiedenen Zeiten</translation>
+    </message>
+    <message>
+        <source>the schedule has %1 periods, but the limit is %2; join some of them</source>
+        <translation>Der Zeitplan hat %1 Zeiträume, erlaubt sind aber %2; fassen Sie einige zusammen</translation>
+    </message>
+    <message>
+        <source>the periods &apos;%1&apos; and &apos;%2&apos; overlap or touch; join them, or leave a gap</source>
+        <translation>Die Zeiträume „%1“ und „%2“ überschneiden oder berühren sich; fassen Sie sie zusammen oder lassen Sie eine Lücke</translation>
+    </message>
+    <message>
+        <source>the days off &apos;%1&apos; end before they begin; write the earlier date first</source>
+        <translation>Die freien Tage „%1“ enden vor ihrem Beginn; schreiben Sie das frühere Datum zuerst</translation>
+    </message>
+    <message>
+        <source>the days off &apos;%1&apos; are outside `first_day` and `last_day`, so they have no effect; check the year, or remove them</source>
+        <translation>Die freien Tage „%1“ liegen außerhalb von `first_day` und `last_day` und haben daher keine Wirkung; prüfen Sie das Jahr oder entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>`last_day` is before `first_day`; correct one of them</source>
+        <translation>`last_day` liegt vor `first_day`; korrigieren Sie eines von beiden</translation>
+    </message>
+    <message>
+        <source>the schedule&apos;s dates reach from %1 to %2, but the limit is %3 years; remove those that have passed, or add the later ones later</source>
+        <translation>Die Daten des Zeitplans reichen von %1 bis %2, erlaubt sind aber %3 Jahre; entfernen Sie die vergangenen oder ergänzen Sie die späteren erst später</translation>
+    </message>
+    <message>
+        <source>the schedule&apos;s dates have no effect, because they limit only the starts; add a `start`, or remove them</source>
+        <translation>Die Daten des Zeitplans haben keine Wirkung, weil sie nur die Starts begrenzen; ergänzen Sie `start` oder entfernen Sie sie</translation>
+    </message>
+    <message>
+        <source>the schedule&apos;s dates leave no day on which it starts; check `first_day`, `last_day` and `days_off`</source>
+        <translation>Die Daten des Zeitplans lassen keinen Tag mit einem Start übrig; prüfen Sie `first_day`, `last_day` und `days_off`</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a known time zone; use an IANA name such as %2</source>
+        <translation>„%1“ ist keine bekannte Zeitzone; verwenden Sie einen IANA-Namen wie %2</translation>
+    </message>
+    <message>
+        <source>Nobody reaches instance &apos;%1&apos; from %2, because that is only an example. Write the public range that your network has on the internet.</source>
+        <translation>Aus %2 erreicht niemand Instanz „%1“, weil das nur ein Beispiel ist. Schreiben Sie den öffentlichen Bereich, den Ihr Netz im Internet hat.</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::DecidedValueFinder</name>
@@ -14039,6 +15169,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <source>Implied once the account ID is set</source>
         <translation>Implizit, sobald die Konto-ID gesetzt ist</translation>
     </message>
+    <message>
+        <source>The schedule&apos;s days</source>
+        <translation>Die Tage des Zeitplans</translation>
+    </message>
 </context>
 <context>
     <name>csis::rules::Explain</name>
@@ -14091,6 +15225,14 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>This is a private key, which must stay secret. Use the file that ends in .pub.</source>
         <translation>Das ist ein privater Schlüssel, der geheim bleiben muss. Verwenden Sie die Datei mit der Endung .pub.</translation>
+    </message>
+    <message>
+        <source>This is an SSH certificate, not a public key. Use the .pub file without “-cert” in its name.</source>
+        <translation>Das ist ein SSH-Zertifikat, kein öffentlicher Schlüssel. Verwenden Sie die .pub-Datei ohne „-cert“ im Namen.</translation>
+    </message>
+    <message>
+        <source>This RSA key has only %1 bits, and sshd requires %2. Create another with “ssh-keygen -t ed25519”.</source>
+        <translation>Dieser RSA-Schlüssel hat nur %1 Bit, und sshd verlangt %2. Erzeugen Sie mit „ssh-keygen -t ed25519“ einen anderen.</translation>
     </message>
 </context>
 <context>
@@ -14291,6 +15433,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Apply these changes to AWS (%1)?</source>
         <translation>Diese Änderungen auf AWS anwenden (%1)?</translation>
+    </message>
+    <message>
+        <source>A snapshot keeps the data, and the volume is deleted.</source>
+        <translation>Ein Snapshot erhält die Daten, und das Volume wird gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -17395,10 +18541,6 @@ Geben Sie zum Löschen den Namen ein, oder drücken Sie die Eingabetaste für we
         <translation>Nach %1 geschrieben: %2</translation>
     </message>
     <message>
-        <source>Not checked: %1</source>
-        <translation>Nicht geprüft: %1</translation>
-    </message>
-    <message>
         <source>The account is not ready, so nothing was changed.</source>
         <translation>Das Konto ist nicht bereit, daher wurde nichts geändert.</translation>
     </message>
@@ -18656,6 +19798,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <source>nothing has changed, and no drift was found</source>
         <translation>nichts hat sich geändert, und es wurde keine Abweichung gefunden</translation>
     </message>
+    <message>
+        <source>the subnet</source>
+        <translation>das Subnetz</translation>
+    </message>
 </context>
 <context>
     <name>csis::runs::KeySite</name>
@@ -18788,10 +19934,6 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <translation>%1 Benutzer</translation>
     </message>
     <message>
-        <source>This would add %1 in %2. Nothing was changed.</source>
-        <translation>Dies würde %1 in %2 hinzufügen. Nichts wurde geändert.</translation>
-    </message>
-    <message>
         <source>Added %1 in %2.</source>
         <translation>%1 in %2 hinzugefügt.</translation>
     </message>
@@ -18816,16 +19958,44 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <translation>Es ist niemand hinzuzufügen.</translation>
     </message>
     <message>
-        <source>This would give keys to %1 in %2.</source>
-        <translation>Das gäbe %1 in %2 Schlüssel.</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Es wurde nichts geändert.</translation>
     </message>
     <message>
-        <source>Gave keys to %1 in %2.</source>
-        <translation>%1 in %2 Schlüssel gegeben.</translation>
+        <source>The same applies to these rows: %1.</source>
+        <translation>Dasselbe gilt für diese Zeilen: %1.</translation>
+    </message>
+    <message>
+        <source>These users are not on the list, and stay in the project: %1.</source>
+        <translation>Diese Benutzer stehen nicht auf der Liste und bleiben im Projekt: %1.</translation>
+    </message>
+    <message>
+        <source>If they have left, run `%1`.</source>
+        <translation>Wenn sie ausgeschieden sind, führen Sie `%1` aus.</translation>
+    </message>
+    <message>
+        <source>A bad row without a login name could be one of them.</source>
+        <translation>Eine fehlerhafte Zeile ohne Anmeldenamen könnte zu einem von ihnen gehören.</translation>
+    </message>
+    <message>
+        <source>This would update %1 in %2.</source>
+        <translation>Das würde %1 in %2 aktualisieren.</translation>
+    </message>
+    <message>
+        <source>Updated %1 in %2.</source>
+        <translation>%1 in %2 aktualisiert.</translation>
+    </message>
+    <message>
+        <source>This would add %1 in %2.</source>
+        <translation>Das würde %1 in %2 hinzufügen.</translation>
+    </message>
+    <message>
+        <source>To add the other rows now, run the command again with --skip-bad-rows.</source>
+        <translation>Um die übrigen Zeilen jetzt hinzuzufügen, wiederholen Sie den Befehl mit --skip-bad-rows.</translation>
+    </message>
+    <message>
+        <source>The bad rows are left out. Correct them, and add the whole list again.</source>
+        <translation>Die fehlerhaften Zeilen werden ausgelassen. Korrigieren Sie sie, und fügen Sie die ganze Liste erneut hinzu.</translation>
     </message>
 </context>
 <context>
@@ -19251,6 +20421,10 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>Fewer projects need these keys:</source>
         <translation>Diese Schlüssel brauchen weniger Projekte:</translation>
+    </message>
+    <message>
+        <source>%1: `%2` must be a text, but YAML reads it as a mapping because of its colon. Put the whole value in quotes.</source>
+        <translation>%1: `%2` muss ein Text sein, aber YAML liest den Wert wegen seines Doppelpunkts als Zuordnung. Setzen Sie den ganzen Wert in Anführungszeichen.</translation>
     </message>
 </context>
 <context>
@@ -20162,24 +21336,12 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         <translation>Zu beachten</translation>
     </message>
     <message>
-        <source>Show fewer</source>
-        <translation>Weniger anzeigen</translation>
+        <source>Less advice</source>
+        <translation>Weniger Hinweise</translation>
     </message>
     <message>
-        <source>Show all %1</source>
-        <translation>Alle %1 anzeigen</translation>
-    </message>
-    <message>
-        <source>It is not known yet whether anything needs attention.</source>
-        <translation>Noch ist nicht bekannt, ob etwas zu beachten ist.</translation>
-    </message>
-    <message>
-        <source>Nothing needs attention. Settings other than types and sizes were not checked for drift.</source>
-        <translation>Nichts ist zu beachten. Andere Einstellungen als Typen und Größen wurden nicht auf Abweichungen geprüft.</translation>
-    </message>
-    <message>
-        <source>Nothing needs attention.</source>
-        <translation>Nichts ist zu beachten.</translation>
+        <source>More advice (%1)</source>
+        <translation>Weitere Hinweise (%1)</translation>
     </message>
 </context>
 <context>
@@ -20924,6 +22086,147 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>&amp;Manual</source>
         <translation>&amp;Handbuch</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::CostChart</name>
+    <message>
+        <source>Cost by day</source>
+        <translation>Kosten je Tag</translation>
+    </message>
+    <message>
+        <source>Budget: %1</source>
+        <translation>Budget: %1</translation>
+    </message>
+    <message>
+        <source>Budget: %1 a day</source>
+        <translation>Budget: %1 am Tag</translation>
+    </message>
+    <message>
+        <source>Forecast</source>
+        <translation>Prognose</translation>
+    </message>
+    <message>
+        <source>So far</source>
+        <translation>Bisher</translation>
+    </message>
+    <message>
+        <source>Everything else</source>
+        <translation>Alles Übrige</translation>
+    </message>
+    <message>
+        <source>Total, with the forecast</source>
+        <translation>Summe mit der Prognose</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>Summe</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>Bis zum %1</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::CostTab</name>
+    <message>
+        <source>The command gave no result.</source>
+        <translation>Der Befehl hat kein Ergebnis geliefert.</translation>
+    </message>
+    <message>
+        <source>Export as CSV…</source>
+        <translation>Als CSV exportieren …</translation>
+    </message>
+    <message>
+        <source>Read the cost</source>
+        <translation>Kosten lesen</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>Monat</translation>
+    </message>
+    <message>
+        <source>Bars</source>
+        <translation>Balken</translation>
+    </message>
+    <message>
+        <source>Each day</source>
+        <translation>Je Tag</translation>
+    </message>
+    <message>
+        <source>Running total</source>
+        <translation>Laufende Summe</translation>
+    </message>
+    <message>
+        <source>No cost in %1</source>
+        <translation>Keine Kosten im %1</translation>
+    </message>
+    <message>
+        <source>Meta-state records no instance and no storage for this month.</source>
+        <translation>Der Meta-Zustand verzeichnet für diesen Monat keine Instanz und keinen Speicher.</translation>
+    </message>
+    <message>
+        <source>You may not read CloudWatch, so running hours and the size of buckets are unknown. Ask for the permission cloudwatch:GetMetricStatistics.</source>
+        <translation>Sie dürfen CloudWatch nicht lesen, deshalb sind die Laufzeiten und die Größe der Buckets unbekannt. Bitten Sie um die Berechtigung cloudwatch:GetMetricStatistics.</translation>
+    </message>
+    <message>
+        <source>Cannot read the usage from CloudWatch: %1</source>
+        <translation>Die Nutzung lässt sich nicht aus CloudWatch lesen: %1</translation>
+    </message>
+    <message>
+        <source>It is unknown whether more is billed: %1</source>
+        <translation>Ob weitere Kosten anfallen, ist unbekannt: %1</translation>
+    </message>
+    <message>
+        <source>The cost is unknown</source>
+        <translation>Die Kosten sind unbekannt</translation>
+    </message>
+    <message>
+        <source>Reading the cost…</source>
+        <translation>Die Kosten werden gelesen …</translation>
+    </message>
+    <message>
+        <source>Nothing is deployed yet</source>
+        <translation>Noch ist nichts bereitgestellt</translation>
+    </message>
+    <message>
+        <source>After the first apply, this tab shows what each item costs each day.</source>
+        <translation>Nach dem ersten Anwenden zeigt dieser Reiter, was jeder Eintrag an jedem Tag kostet.</translation>
+    </message>
+    <message>
+        <source>Nothing is deployed now</source>
+        <translation>Zurzeit ist nichts bereitgestellt</translation>
+    </message>
+    <message>
+        <source>What was deleted this month still had a cost, and snapshots may remain.</source>
+        <translation>Was in diesem Monat gelöscht wurde, hat trotzdem Kosten verursacht, und es kann noch Snapshots geben.</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::CostTable</name>
+    <message>
+        <source>Cost by item</source>
+        <translation>Kosten je Eintrag</translation>
+    </message>
+    <message>
+        <source>Item</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>So far</source>
+        <translation>Bisher</translation>
+    </message>
+    <message>
+        <source>Forecast</source>
+        <translation>Prognose</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>Kosten</translation>
     </message>
 </context>
 <context>
@@ -21812,6 +23115,52 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::ImportModel</name>
+    <message>
+        <source>Login name</source>
+        <translation>Anmeldename</translation>
+    </message>
+    <message>
+        <source>Row</source>
+        <translation>Zeile</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::ImportTable</name>
+    <message>
+        <source>Rows of the list</source>
+        <translation>Zeilen der Liste</translation>
+    </message>
+    <message>
+        <source>Space changes the tick of the selected rows.</source>
+        <translation>Die Leertaste ändert den Haken der ausgewählten Zeilen.</translation>
+    </message>
+    <message>
+        <source>No rows have been read.</source>
+        <translation>Es wurden keine Zeilen gelesen.</translation>
+    </message>
+    <message>
+        <source>1 user of the project is not on the list.</source>
+        <translation>1 Benutzer des Projekts steht nicht auf der Liste.</translation>
+    </message>
+    <message>
+        <source>%1 users of the project are not on the list.</source>
+        <translation>%1 Benutzer des Projekts stehen nicht auf der Liste.</translation>
+    </message>
+    <message>
+        <source>Select a row to read its details in full. Space changes the tick of the selected rows.</source>
+        <translation>Wählen Sie eine Zeile, um ihre Details ganz zu lesen. Die Leertaste ändert den Haken der ausgewählten Zeilen.</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::ItemActions</name>
     <message>
         <source>Edit in the form</source>
@@ -22278,10 +23627,6 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
         </translation>
     </message>
     <message>
-        <source>No problems</source>
-        <translation>Keine Probleme</translation>
-    </message>
-    <message>
         <source>Show the project&apos;s estimated cost</source>
         <translation>Geschätzte Kosten des Projekts anzeigen</translation>
     </message>
@@ -22303,6 +23648,18 @@ Es wird nichts aufgezeichnet. Migrieren Sie erneut.</translation>
     <message>
         <source>At least %1</source>
         <translation>Mindestens %1</translation>
+    </message>
+    <message>
+        <source>Over budget: up to %1</source>
+        <translation>Über dem Budget: bis zu %1</translation>
+    </message>
+    <message>
+        <source>Up to %1</source>
+        <translation>Bis zum %1</translation>
+    </message>
+    <message>
+        <source>Files are valid</source>
+        <translation>Dateien sind gültig</translation>
     </message>
 </context>
 <context>
@@ -22815,6 +24172,41 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::OverviewCorner</name>
+    <message>
+        <source>Reading the status…</source>
+        <translation>Status wird gelesen …</translation>
+    </message>
+    <message>
+        <source>Stop reading</source>
+        <translation>Lesen abbrechen</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>List</source>
+        <translation>Liste</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <translation>Karte</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>As it was %1</source>
+        <translation>Stand: %1</translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation>Gelesen %1</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::OverviewPage</name>
     <message>
         <source>Overview</source>
@@ -22901,10 +24293,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Speicher importieren …</translation>
     </message>
     <message>
-        <source>More</source>
-        <translation>Mehr</translation>
-    </message>
-    <message>
         <source>%1 is not running now.</source>
         <translation>%1 läuft gerade nicht.</translation>
     </message>
@@ -22912,60 +24300,28 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <source>History of applies…</source>
         <translation>Verlauf der Anwendungen…</translation>
     </message>
+    <message>
+        <source>Cost</source>
+        <translation>Kosten</translation>
+    </message>
+    <message>
+        <source>People</source>
+        <translation>Personen</translation>
+    </message>
+    <message>
+        <source>Show the cost of this month</source>
+        <translation>Kosten dieses Monats anzeigen</translation>
+    </message>
+    <message>
+        <source>Show the people</source>
+        <translation>Personen anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>csis::shell::OverviewTab</name>
     <message>
-        <source>These are estimates for the instances and EBS volumes, without data transfer or discounts.</source>
-        <translation>Das sind Schätzungen für die Instanzen und EBS-Volumes, ohne Datenübertragung und Rabatte.</translation>
-    </message>
-    <message>
         <source>Reading the status…</source>
         <translation>Status wird gelesen …</translation>
-    </message>
-    <message>
-        <source>List</source>
-        <translation>Liste</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <translation>Karte</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Refresh</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>This is how it was %1.</source>
-        <translation>So war es %1.</translation>
-    </message>
-    <message>
-        <source>Read %1.</source>
-        <translation>Gelesen %1.</translation>
-    </message>
-    <message>
-        <source>The status has not been read.</source>
-        <translation>Der Status wurde nicht gelesen.</translation>
-    </message>
-    <message>
-        <source>The cost so far was read %1.</source>
-        <translation>Die bisherigen Kosten wurden %1 gelesen.</translation>
-    </message>
-    <message>
-        <source>Checking for drift…</source>
-        <translation>Abweichungen werden gesucht…</translation>
-    </message>
-    <message>
-        <source>The sandbox is simulated, and costs nothing.</source>
-        <translation>Die Sandbox ist simuliert und kostet nichts.</translation>
-    </message>
-    <message>
-        <source>AWS reports %1 this month for the whole account.</source>
-        <translation>AWS meldet für das ganze Konto %1 in diesem Monat.</translation>
     </message>
     <message>
         <source>A run is active</source>
@@ -22988,12 +24344,24 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Instanzen und Speicher erscheinen hier nach dem Anwenden auf dieses Ziel.</translation>
     </message>
     <message>
-        <source>The check %1 found no drift.</source>
-        <translation>Die Prüfung %1 hat keine Abweichung gefunden.</translation>
-    </message>
-    <message>
         <source>This project has been applied to AWS</source>
         <translation>Dieses Projekt wurde in AWS angewendet</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>In Betrieb</translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation>Dieser Monat</translation>
+    </message>
+    <message>
+        <source>People</source>
+        <translation>Personen</translation>
+    </message>
+    <message>
+        <source>Checked</source>
+        <translation>Geprüft</translation>
     </message>
 </context>
 <context>
@@ -23009,6 +24377,262 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>not available now</source>
         <translation>derzeit nicht verfügbar</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::PeopleDetails</name>
+    <message>
+        <source>Without an SSH key, this person cannot log in.</source>
+        <translation>Ohne SSH-Schlüssel kann sich diese Person nicht anmelden.</translation>
+    </message>
+    <message>
+        <source>This person has no account on any instance.</source>
+        <translation>Diese Person hat auf keiner Instanz ein Konto.</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>%1 instances</source>
+        <translation>%1 Instanzen</translation>
+    </message>
+    <message>
+        <source>Selected</source>
+        <translation>Gewählt</translation>
+    </message>
+    <message>
+        <source>Logged in</source>
+        <translation>Angemeldet</translation>
+    </message>
+    <message>
+        <source>With sudo</source>
+        <translation>Mit sudo</translation>
+    </message>
+    <message>
+        <source>Without a key</source>
+        <translation>Ohne Schlüssel</translation>
+    </message>
+    <message>
+        <source>Login ended</source>
+        <translation>Zugang beendet</translation>
+    </message>
+    <message>
+        <source>Details of the selected people</source>
+        <translation>Details der gewählten Personen</translation>
+    </message>
+    <message>
+        <source>Select a person to see each account, or several people to change them together.</source>
+        <translation>Wählen Sie eine Person, um ihre Konten zu sehen, oder mehrere, um sie gemeinsam zu ändern.</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::PeopleSheets</name>
+    <message>
+        <source>Set the last day</source>
+        <translation>Letzten Tag festlegen</translation>
+    </message>
+    <message>
+        <source>set the last day of %1</source>
+        <translation>letzten Tag von %1 festlegen</translation>
+    </message>
+    <message>
+        <source>Sets the last day on which %1 can log in. After one apply, each instance ends the login and its sessions by itself. No file is deleted.</source>
+        <translation>Legt für %1 den letzten Tag mit Zugang fest. Nach einmaligem Anwenden beendet jede Instanz den Zugang und die Sitzungen von selbst. Keine Datei wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>That day is over, so the next apply ends the login at once.</source>
+        <translation>Dieser Tag ist vorbei, daher beendet das nächste Anwenden den Zugang sofort.</translation>
+    </message>
+    <message>
+        <source>The day ends at midnight UTC, which is %1 your time.</source>
+        <translation>Der Tag endet um Mitternacht UTC, das ist %1 Ihrer Zeit.</translation>
+    </message>
+    <message>
+        <source>This restores the ended login of %1.</source>
+        <translation>Das stellt den beendeten Zugang von %1 wieder her.</translation>
+    </message>
+    <message>
+        <source>Add the key</source>
+        <translation>Schlüssel hinzufügen</translation>
+    </message>
+    <message>
+        <source>add a key of %1</source>
+        <translation>einen Schlüssel von %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>%1 has that key already.</source>
+        <translation>%1 hat diesen Schlüssel bereits.</translation>
+    </message>
+    <message>
+        <source>Last day</source>
+        <translation>Letzter Tag</translation>
+    </message>
+    <message>
+        <source>Year, month and day, as in 2027-06-30</source>
+        <translation>Jahr, Monat und Tag, etwa 2027-06-30</translation>
+    </message>
+    <message>
+        <source>Also for the administrators: %1</source>
+        <translation>Auch für die Administratoren: %1</translation>
+    </message>
+    <message>
+        <source>Clear the last day</source>
+        <translation>Letzten Tag entfernen</translation>
+    </message>
+    <message>
+        <source>After the next apply, %1 can log in without an end. A login that has ended works again.</source>
+        <translation>Nach dem nächsten Anwenden ist der Zugang von %1 unbefristet. Ein beendeter Zugang funktioniert wieder.</translation>
+    </message>
+    <message>
+        <source>clear the last day of %1</source>
+        <translation>letzten Tag von %1 entfernen</translation>
+    </message>
+    <message>
+        <source>Give sudo</source>
+        <translation>Sudo gewähren</translation>
+    </message>
+    <message>
+        <source>Take sudo away</source>
+        <translation>Sudo entziehen</translation>
+    </message>
+    <message>
+        <source>Gives sudo to %1 with the next apply. With sudo, a person can read and change everyone&apos;s files on an instance.</source>
+        <translation>Gewährt %1 mit dem nächsten Anwenden sudo. Mit sudo kann eine Person alle Dateien auf einer Instanz lesen und ändern.</translation>
+    </message>
+    <message>
+        <source>Takes sudo away from %1 with the next apply.</source>
+        <translation>Entzieht %1 mit dem nächsten Anwenden sudo.</translation>
+    </message>
+    <message>
+        <source>give sudo to %1</source>
+        <translation>%1 sudo gewähren</translation>
+    </message>
+    <message>
+        <source>take sudo from %1</source>
+        <translation>%1 sudo entziehen</translation>
+    </message>
+    <message>
+        <source>This changes nobody&apos;s sudo on any instance.</source>
+        <translation>Das ändert auf keiner Instanz, wer sudo hat.</translation>
+    </message>
+    <message>
+        <source>Add a key of %1</source>
+        <translation>Schlüssel von %1 hinzufügen</translation>
+    </message>
+    <message>
+        <source>After the next apply, whoever has the private key can log in as %1.</source>
+        <translation>Nach dem nächsten Anwenden kann sich als %1 anmelden, wer den privaten Schlüssel hat.</translation>
+    </message>
+    <message>
+        <source>SSH public key</source>
+        <translation>Öffentlicher SSH-Schlüssel</translation>
+    </message>
+    <message>
+        <source>Paste the key, or type github:NAME or gitlab:NAME</source>
+        <translation>Fügen Sie den Schlüssel ein, oder schreiben Sie github:NAME oder gitlab:NAME</translation>
+    </message>
+    <message>
+        <source>Open a key file…</source>
+        <translation>Schlüsseldatei öffnen…</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::PeopleTab</name>
+    <message>
+        <source>Filter by name, instance or state</source>
+        <translation>Nach Name, Instanz oder Zustand filtern</translation>
+    </message>
+    <message>
+        <source>Filter the people</source>
+        <translation>Personen filtern</translation>
+    </message>
+    <message>
+        <source>Show everyone</source>
+        <translation>Alle zeigen</translation>
+    </message>
+    <message>
+        <source>Add a person…</source>
+        <translation>Person hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Import a list…</source>
+        <translation>Liste importieren…</translation>
+    </message>
+    <message>
+        <source>Set last day…</source>
+        <translation>Letzter Tag…</translation>
+    </message>
+    <message>
+        <source>Clear last day…</source>
+        <translation>Ohne Ende…</translation>
+    </message>
+    <message>
+        <source>Give sudo…</source>
+        <translation>Sudo geben…</translation>
+    </message>
+    <message>
+        <source>Take sudo…</source>
+        <translation>Sudo entziehen…</translation>
+    </message>
+    <message>
+        <source>Add a key…</source>
+        <translation>Neuer Schlüssel…</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Entfernen…</translation>
+    </message>
+    <message>
+        <source>Clear the filter: %1</source>
+        <translation>Filter aufheben: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 selected</source>
+        <translation>%1 von %2 gewählt</translation>
+    </message>
+    <message>
+        <source>%1 of %2 shown</source>
+        <translation>%1 von %2 gezeigt</translation>
+    </message>
+    <message>
+        <source>1 person</source>
+        <translation>1 Person</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>Nobody matches</source>
+        <translation>Niemand passt zum Filter</translation>
+    </message>
+    <message>
+        <source>Change or clear the filter.</source>
+        <translation>Ändern Sie den Filter, oder heben Sie ihn auf.</translation>
+    </message>
+    <message>
+        <source>No people yet</source>
+        <translation>Noch keine Personen</translation>
+    </message>
+    <message>
+        <source>Add a person or import a list. Each gets an account on the instances.</source>
+        <translation>Fügen Sie eine Person hinzu, oder importieren Sie eine Liste. Jede erhält ein Konto auf den Instanzen.</translation>
+    </message>
+    <message>
+        <source>Sort by</source>
+        <translation>Sortieren nach</translation>
+    </message>
+</context>
+<context>
+    <name>csis::shell::PeopleView</name>
+    <message>
+        <source>People</source>
+        <translation>Personen</translation>
     </message>
 </context>
 <context>
@@ -23336,20 +24960,28 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Verlauf anzeigen</translation>
     </message>
     <message>
-        <source>Has an account on %1.</source>
-        <translation>Hat ein Konto auf %1.</translation>
+        <source>Price</source>
+        <translation>Preis</translation>
     </message>
     <message>
-        <source>Mounted on %1.</source>
-        <translation>Eingehängt auf %1.</translation>
+        <source>ID</source>
+        <translation>ID</translation>
     </message>
     <message>
-        <source>Accounts: %1</source>
-        <translation>Konten: %1</translation>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Schedule: %1</source>
-        <translation>Zeitplan: %1</translation>
+        <source>1 person</source>
+        <translation>1 Person</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>auf %1</translation>
     </message>
 </context>
 <context>
@@ -23357,14 +24989,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Shared and unattached storage: %1</source>
         <translation>Gemeinsame und nicht angehängte Speicher: %1</translation>
-    </message>
-    <message>
-        <source>People: %1</source>
-        <translation>Personen: %1</translation>
-    </message>
-    <message>
-        <source>People: %1, of whom %2 without a key</source>
-        <translation>Personen: %1, davon %2 ohne Schlüssel</translation>
     </message>
     <message numerus="yes">
         <source>Also billed: %n resource(s), up to %1</source>
@@ -23671,10 +25295,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
 <context>
     <name>csis::shell::ResourceView</name>
     <message>
-        <source>Instances, storages and people</source>
-        <translation>Instanzen, Speicher und Personen</translation>
-    </message>
-    <message>
         <source>More</source>
         <translation>Mehr</translation>
     </message>
@@ -23685,6 +25305,10 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Copy address</source>
         <translation>Adresse kopieren</translation>
+    </message>
+    <message>
+        <source>Instances and storages</source>
+        <translation>Instanzen und Speicher</translation>
     </message>
 </context>
 <context>
@@ -23815,36 +25439,12 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Name</translation>
     </message>
     <message>
-        <source>Type</source>
-        <translation>Typ</translation>
-    </message>
-    <message>
         <source>Status</source>
         <translation>Status</translation>
     </message>
     <message>
-        <source>People</source>
-        <translation>Personen</translation>
-    </message>
-    <message>
-        <source>Cost</source>
-        <translation>Kosten</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>auf %1</translation>
-    </message>
-    <message>
         <source>%1 an hour</source>
         <translation>%1/Std.</translation>
-    </message>
-    <message>
-        <source>has no SSH key</source>
-        <translation>hat keinen SSH-Schlüssel</translation>
-    </message>
-    <message>
-        <source>no account</source>
-        <translation>kein Konto</translation>
     </message>
     <message>
         <source>not attached</source>
@@ -23863,51 +25463,36 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>keine Metriken</translation>
     </message>
     <message>
-        <source>%1 of %2 GiB</source>
-        <translation>%1 von %2 GiB</translation>
-    </message>
-    <message>
-        <source>logged in</source>
-        <translation>angemeldet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n account(s)</source>
-        <translation>
-            <numerusform>%n Konto</numerusform>
-            <numerusform>%n Konten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>logins unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
         <source>nobody</source>
         <translation>niemand</translation>
-    </message>
-    <message>
-        <source>%1 people: %2</source>
-        <translation>%1 Personen: %2</translation>
     </message>
     <message>
         <source>%1 so far</source>
         <translation>bisher %1</translation>
     </message>
     <message>
-        <source>so far unknown</source>
-        <translation>bisher unbekannt</translation>
-    </message>
-    <message>
         <source>Use</source>
         <translation>Nutzung</translation>
     </message>
     <message>
-        <source>SSH open</source>
-        <translation>SSH offen</translation>
+        <source>Logged in</source>
+        <translation>Angemeldet</translation>
     </message>
     <message>
-        <source>%1, SSH open</source>
-        <translation>%1, SSH offen</translation>
+        <source>This month</source>
+        <translation>Dieser Monat</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 people</source>
+        <translation>%1 Personen</translation>
+    </message>
+    <message>
+        <source>%1 a month</source>
+        <translation>%1 im Monat</translation>
     </message>
 </context>
 <context>
@@ -24478,6 +26063,14 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>If you change only %1, the other settings stay shared.</source>
+        <translation>Wenn Sie nur %1 ändern, bleiben die übrigen Einstellungen gemeinsam.</translation>
+    </message>
+    <message>
+        <source>Changing only %1 ends the sharing, because the shared settings are copied. After that, a change such as closing a port has to be made in %1 and again in %2.</source>
+        <translation>Wenn Sie nur %1 ändern, endet das Teilen, weil die gemeinsamen Einstellungen kopiert werden. Danach muss eine Änderung wie das Schließen eines Ports in %1 und noch einmal in %2 vorgenommen werden.</translation>
     </message>
 </context>
 <context>
@@ -25052,6 +26645,69 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
     </message>
 </context>
 <context>
+    <name>csis::shell::TileTexts</name>
+    <message>
+        <source>Not known</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>No instances</source>
+        <translation>Keine Instanzen</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 an hour</source>
+        <translation>%1/Std.</translation>
+    </message>
+    <message>
+        <source>%1 not known</source>
+        <translation>%1 unbekannt</translation>
+    </message>
+    <message>
+        <source>simulated, and free</source>
+        <translation>simuliert und kostenlos</translation>
+    </message>
+    <message>
+        <source>Not read yet</source>
+        <translation>Noch nicht gelesen</translation>
+    </message>
+    <message>
+        <source>over %1</source>
+        <translation>über %1</translation>
+    </message>
+    <message>
+        <source>billed to the whole account</source>
+        <translation>für das ganze Konto berechnet</translation>
+    </message>
+    <message>
+        <source>about %1 by the month&apos;s end</source>
+        <translation>etwa %1 bis Monatsende</translation>
+    </message>
+    <message>
+        <source>an estimate; there is no budget</source>
+        <translation>eine Schätzung; es gibt kein Budget</translation>
+    </message>
+    <message>
+        <source>%1 in the project</source>
+        <translation>%1 im Projekt</translation>
+    </message>
+    <message>
+        <source>%1 without a key</source>
+        <translation>%1 ohne Schlüssel</translation>
+    </message>
+    <message>
+        <source>not known on %1 of %2</source>
+        <translation>unbekannt auf %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 logged in</source>
+        <translation>%1 angemeldet</translation>
+    </message>
+</context>
+<context>
     <name>csis::shell::TreeAssist</name>
     <message>
         <source>Template</source>
@@ -25077,8 +26733,8 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Laufzeit und CPU</translation>
     </message>
     <message>
-        <source>Pale: the time that it ran. Strong: its CPU, up to 100%.</source>
-        <translation>Blass: die Laufzeit. Kräftig: die CPU, bis 100 %.</translation>
+        <source>Hours running (pale) and CPU, 30 days</source>
+        <translation>Laufzeit (blass) und CPU, 30 Tage</translation>
     </message>
 </context>
 <context>
@@ -25115,13 +26771,6 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Hinzufügen</translation>
     </message>
     <message numerus="yes">
-        <source>Add %n user(s)</source>
-        <translation>
-            <numerusform>%n Benutzer hinzufügen</numerusform>
-            <numerusform>%n Benutzer hinzufügen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>There are %n more note(s) like these.</source>
         <translation>
             <numerusform>Es gibt %n weiteren solchen Hinweis.</numerusform>
@@ -25144,16 +26793,50 @@ AWS-Instanzen und Speicher, in YAML beschrieben.</translation>
         <translation>Spalten</translation>
     </message>
     <message>
-        <source>Bring back</source>
-        <translation>Zurückholen</translation>
+        <source>Last day</source>
+        <translation>Letzter Tag</translation>
     </message>
     <message>
-        <source>A list skips the people who were removed, unless you enter their login names here.</source>
-        <translation>Eine Liste überspringt entfernte Personen, außer Sie tragen ihre Anmeldenamen hier ein.</translation>
+        <source>The last day on which the people on the list can log in. Their files stay.</source>
+        <translation>Der letzte Tag, an dem sich die Personen auf der Liste anmelden können. Ihre Dateien bleiben erhalten.</translation>
     </message>
     <message>
-        <source>Login names of removed people, who get their files back</source>
-        <translation>Anmeldenamen entfernter Personen, die ihre Dateien zurückbekommen</translation>
+        <source>YYYY-MM-DD, if the logins should end on a certain day</source>
+        <translation>JJJJ-MM-TT, wenn die Zugänge an einem bestimmten Tag enden sollen</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Try the missing keys again</source>
+        <translation>Fehlende Schlüssel erneut holen</translation>
+    </message>
+    <message>
+        <source>import a list of users</source>
+        <translation>Liste von Benutzern importieren</translation>
+    </message>
+    <message>
+        <source>1 bad row is left out. You can correct it and add the list again later.</source>
+        <translation>1 fehlerhafte Zeile wird ausgelassen. Sie können sie korrigieren und die Liste später erneut hinzufügen.</translation>
+    </message>
+    <message>
+        <source>%1 bad rows are left out. You can correct them and add the list again later.</source>
+        <translation>%1 fehlerhafte Zeilen werden ausgelassen. Sie können sie korrigieren und die Liste später erneut hinzufügen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>update %n user(s)</source>
+        <translation>
+            <numerusform>%n Benutzer aktualisieren</numerusform>
+            <numerusform>%n Benutzer aktualisieren</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>remove %n user(s)</source>
+        <translation>
+            <numerusform>%n Benutzer entfernen</numerusform>
+            <numerusform>%n Benutzer entfernen</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -507,16 +507,6 @@
     </message>
 </context>
 <context>
-    <name>csis::shell::RowCells</name>
-    <message numerus="yes">
-        <source>%n account(s)</source>
-        <translation>
-            <numerusform>%n account</numerusform>
-            <numerusform>%n accounts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>csis::shell::RunsPage</name>
     <message numerus="yes">
         <source>&amp;Review %n change(s)</source>
@@ -556,13 +546,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Add %n user(s)</source>
-        <translation>
-            <numerusform>Add %n user</numerusform>
-            <numerusform>Add %n users</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>There are %n more note(s) like these.</source>
         <translation>
             <numerusform>There is %n more note like these.</numerusform>
@@ -574,6 +557,20 @@
         <translation>
             <numerusform>There is %n more problem.</numerusform>
             <numerusform>There are %n more problems.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>update %n user(s)</source>
+        <translation>
+            <numerusform>update %n user</numerusform>
+            <numerusform>update %n users</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>remove %n user(s)</source>
+        <translation>
+            <numerusform>remove %n user</numerusform>
+            <numerusform>remove %n users</numerusform>
         </translation>
     </message>
 </context>

@@ -7,6 +7,8 @@
 #include "core/cost/costtext.h"
 #include "core/overview/overviewtext.h"
 #include "workers/cloud/pricelist.h"
+#include "workers/instances/statequery.h"
+#include "workers/pipeline/monthcost.h"
 #include "workers/process/hints.h"
 #include "workers/team/githistory.h"
 #include "workers/tools/providers.h"
@@ -16,11 +18,13 @@ using namespace Qt::StringLiterals;
 namespace csis::cli {
 
 overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
-                            const overview::UsageReport &usage)
+                            const overview::UsageReport &usage,
+                            const std::optional<overview::DriftCheck> &drift)
 {
     overview::Facts facts{.hasProject = true,
                           .status = status,
                           .usage = usage,
+                          .drift = drift,
                           .prices = cloud::cachedPrices(),
                           .isSandbox = project.options.target == runs::Target::Sandbox,
                           .now = QDateTime::currentDateTimeUtc()};
@@ -37,6 +41,18 @@ overview::Summary summaryOf(const runs::DeployedProject &project, const operatio
                                    Severity::Error, &Diagnostic::severity));
     }
     return overview::summarize(facts);
+}
+
+overview::Summary checkedSummaryOf(const runs::DeployedProject &project,
+                                   const operations::DeploymentStatus &status)
+{
+    QJsonObject report;
+    const runs::CommandAnswer answer =
+        runs::stateQuery({.tree = project.options, .import = {}, .writesReport = false},
+                         QProcessEnvironment::systemEnvironment(), &report);
+    return summaryOf(project, status, runs::readMonthCost(project, status, cloud::cachedPrices()).usage,
+                     overview::DriftCheck::fromOutput(QJsonDocument(report).toJson(), answer.err.join(u'\n'),
+                                                      status.read));
 }
 
 QStringList switchLines(const QList<overview::SwitchStep> &steps)
@@ -89,28 +105,22 @@ QStringList attentionLines(const QString &heading, const QList<overview::Attenti
             fix = toRun(QStringList{u"snapshot"_s, u"delete"_s} + one.snapshots);
         else if (button.fix == Fix::Snapshot)
             fix = toRun(QStringList{u"snapshot"_s, u"create"_s} + one.names());
-        else if (button.fix == Fix::Review)
+        else if (button.fix == Fix::Start)
+            fix = toRun(QStringList{u"start"_s} + (one.hosts.isEmpty() ? one.names() : one.hosts));
+        else if (button.fix == Fix::Restart)
+            fix = toRun(QStringList{u"reboot"_s} + one.names());
+        else if (button.fix == Fix::ShowCost)
+            fix = toRun({u"cost"_s, u"--so-far"_s});
+        else if (button.fix == Fix::ShowPeople)
+            fix = tr("Add `public_keys` to their entries, and apply.");
+        else if (button.fix == Fix::Review &&
+                 one.id != "resource.unrecorded"_L1) // its text has the next step
             fix = toRun({u"apply"_s});
-        lines.append(u"  "_s + (one.text + u' ' + fix).trimmed());
+        else if (one.level == overview::Attention::Level::Unchecked)
+            fix = one.log.section(u'\n', 0, 0);
+        lines.append(u"  "_s + QStringList{one.text, fix, button.remains}.join(u' ').simplified());
     }
     return lines.isEmpty() ? lines : QStringList{QString(), heading} + lines;
-}
-
-QStringList usageLines(const overview::UsageReport &usage)
-{
-    const QString unknown = tr("unknown");
-    QList<QStringList> rows{{u"SO FAR THIS MONTH"_s, u"HOURS"_s, u"COST"_s}};
-    for (const auto &[item, one] : usage.items.asKeyValueRange()) {
-        const bool isInstance = item.kind == "instances"_L1;
-        rows.append({(isInstance ? tr("Instance %1") : tr("Storage %1")).arg(item.name),
-                     one.hours    ? QString::number(*one.hours, 'f', 1)
-                     : isInstance ? unknown
-                                  : QString(),
-                     one.cost ? cost::CostText::money(*one.cost) : unknown});
-    }
-    rows.append({tr("Total"), {}, overview::OverviewText::soFar(usage)});
-    return tableLines(rows) << tr("This estimate covers instances and storages, without backups, requests, "
-                                  "data transfer or discounts.");
 }
 
 } // namespace csis::cli

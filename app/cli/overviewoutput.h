@@ -9,7 +9,11 @@
 namespace csis::cli {
 
 overview::Summary summaryOf(const runs::DeployedProject &project, const operations::DeploymentStatus &status,
-                            const overview::UsageReport &usage = {});
+                            const overview::UsageReport &usage = {},
+                            const std::optional<overview::DriftCheck> &drift = {});
+/// The same after the checks that Studio's Overview makes: for drift, and of the cost.
+overview::Summary checkedSummaryOf(const runs::DeployedProject &project,
+                                   const operations::DeploymentStatus &status);
 
 /// The next step of a switch from the Python program, under a heading. Empty if there is none.
 QStringList switchLines(const QList<overview::SwitchStep> &steps);
@@ -18,7 +22,5 @@ QJsonArray switchJson(const QList<overview::SwitchStep> &steps);
 QJsonArray attentionJson(const QList<overview::Attention> &entries);
 /// Under a heading, each with the edit that resolves it. Empty without entries.
 QStringList attentionLines(const QString &heading, const QList<overview::Attention> &entries);
-/// The hours and the cost of each item this month.
-QStringList usageLines(const overview::UsageReport &usage);
 
 } // namespace csis::cli

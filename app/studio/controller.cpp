@@ -45,6 +45,11 @@ run::Target firstTarget(const QString &project)
     return has(applied) || has(instanceState) || (has(storageState) && has(meta::file::runs)) ? run::Target::Cloud : run::Target::Sandbox;
 }
 
+run::Target firstTarget(const QString &project, const live::WindowState &state)
+{
+    return !project.isEmpty() && state.isMadeForCloud(QDir(project).absolutePath()) ? run::Target::Cloud : firstTarget(project);
+}
+
 } // namespace
 
 Controller::Controller(const QString &tree, const QStringList &overlays, const QString &settings, QObject *parent)
@@ -55,7 +60,7 @@ Controller::Controller(const QString &tree, const QStringList &overlays, const Q
                         [this](const QString &file) { return m_session.diskBytes(file); });
     m_window.editPage()->secrets()->setSecrets([this](const QString &marker) { return m_session.openSecret(marker); },
                         [this](const QString &plain) { return m_session.sealSecret(plain); });
-    m_window.workspace()->setTarget(firstTarget(tree));
+    m_window.workspace()->setTarget(firstTarget(tree, windowState()));
     m_runs.setMergeCheck([this] { return m_sharing.isMerging(); });
     connectSession();
     connectWindow();
@@ -99,7 +104,7 @@ void Controller::usePrices(const cost::PriceBook &prices)
 bool Controller::openEarly(const QString &tree)
 {
     usePrices({});
-    m_session.setSources(firstTarget(tree) == run::Target::Sandbox, m_overlays);
+    m_session.setSources(firstTarget(tree, windowState()) == run::Target::Sandbox, m_overlays);
     if (tree.isEmpty())
         return false;
     m_session.open(QDir(tree).absolutePath(), m_overlays);
@@ -126,7 +131,7 @@ void Controller::open(const QString &path)
 {
     if (m_session.isOpen())
         keepLayout();
-    m_window.workspace()->setRunConfiguration({.target = firstTarget(path)});
+    m_window.workspace()->setRunConfiguration({.target = firstTarget(path, windowState())});
     m_session.open(QDir(path).absolutePath(), m_overlays);
 }
 
@@ -268,7 +273,8 @@ void Controller::connectWindow()
 void Controller::connectWizard(shell::ProjectWizard *wizard)
 {
     auto *controller = new WizardController(wizard, commandLine());
-    connect(controller, &WizardController::created, this, [this](const QString &directory) {
+    connect(controller, &WizardController::created, this, [this](const QString &directory, bool hasProfile) {
+        windowState().setMadeForCloud(QDir(directory).absolutePath(), hasProfile);
         leaveProject([this, directory] {
             open(directory);
             connect(&m_session, &live::Session::opened, this, [workspace = m_window.workspace()] {

@@ -73,6 +73,12 @@ void Controller::connectDesk()
         m_session.setAccount(look);
         m_accountTimer.start();
     });
+    // Even an apply that fails may have created what the account lacked.
+    const run::RunFollower *follower = m_window.runsPage()->current();
+    connect(follower, &run::RunFollower::finished, this, [this, follower] {
+        if (m_session.account() && follower->choice().mode == run::Mode::Apply)
+            m_window.actions()->action(u"tools.account"_s)->trigger();
+    });
     // The facts grow old while they are looked at.
     m_accountTimer.setInterval(60'000);
     connect(&m_accountTimer, &QTimer::timeout, this, [this] {

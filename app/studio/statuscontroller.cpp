@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/studio/statuscontroller.h"
 
+#include "app/studio/monthcontroller.h"
 #include "widgets/workspace/elsewhere.h"
 #include "workers/files/usercache.h"
+
+#include <QJsonDocument>
 
 #include <utility>
 
@@ -22,6 +25,41 @@ files::UserCacheFile lastUsageFile(const QString &key)
     return {u"overview"_s, u"usage "_s + key};
 }
 
+using PeopleReports = QHash<QString, operations::PeopleReport>;
+
+// A classroom is stopped most of the time, and cannot be asked then.
+files::UserCacheFile lastPeopleFile(const QString &key)
+{
+    return {u"overview"_s, u"people "_s + key};
+}
+
+PeopleReports readPeopleReports(const QString &key)
+{
+    const QJsonObject json = QJsonDocument::fromJson(lastPeopleFile(key).read()).object();
+    PeopleReports reports;
+    for (const QString &id : json.keys()) {
+        if (const auto report = operations::PeopleReport::fromJson(json[id]))
+            reports.insert(id, *report);
+    }
+    return reports;
+}
+
+/// Adds the answers to the file, and drops the instances that are not in `existing`.
+void keepPeopleReports(const QString &key, const QList<operations::InstanceStatus> &answers,
+                       const QList<operations::InstanceStatus> &existing)
+{
+    const QJsonObject known = QJsonDocument::fromJson(lastPeopleFile(key).read()).object();
+    QJsonObject json;
+    for (const operations::InstanceStatus &one : existing)
+        json.insert(one.id, known[one.id]);
+    for (const operations::InstanceStatus &one : answers) {
+        if (one.people)
+            json.insert(one.id, one.people->toJson());
+    }
+    if (json != known) // without it, the next start only shows less
+        std::ignore = lastPeopleFile(key).write(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
 } // namespace
 
 template<class Work, class Then> void StatusController::parse(Work work, Then then)
@@ -38,14 +76,17 @@ StatusController::StatusController(shell::Workspace *workspace, shell::OverviewP
 {
     using shell::StatusSchedule;
     StatusSchedule *schedule = page->schedule();
+    new MonthController(workspace, page->cost(), m_invocation);
     for (Query *query : {&m_status, &m_usage, &m_answers, &m_drift})
         connect(&query->command, &BackgroundCommand::output, this,
                 [query](const QByteArray &bytes) { query->output += bytes; });
     connect(schedule, &StatusSchedule::cancelAsked, this, &StatusController::cancel);
     connect(schedule, &StatusSchedule::statusAsked, this,
             [this] { start(m_status, {u"status"_s, u"--all"_s, u"--billed"_s, u"--quick"_s, u"--json"_s}); });
-    connect(schedule, &StatusSchedule::driftAsked, this,
-            [this] { start(m_drift, {u"state"_s, u"query"_s, u"--json"_s}); });
+    connect(schedule, &StatusSchedule::driftAsked, this, [this](bool writesReport) {
+        start(m_drift,
+              {u"state"_s, u"query"_s, u"--json"_s, writesReport ? u"--report"_s : u"--no-report"_s});
+    });
     connect(schedule, &StatusSchedule::answersAsked, this, &StatusController::askInstances);
     connect(schedule, &StatusSchedule::usageAsked, this, [this] {
         const QStringList inView = m_page->list()->instancesInView();
@@ -66,10 +107,16 @@ StatusController::StatusController(shell::Workspace *workspace, shell::OverviewP
                 [schedule](const overview::DriftCheck &drift) { schedule->setDrift(drift); });
         });
     connect(&m_answers.command, &BackgroundCommand::finished, this, [this] {
-        parse([output = m_answers.output] { return operations::instanceStatusesFromJson(output); },
-              [this](const QList<operations::InstanceStatus> &answers) {
-                  m_workspace->live()->addAnswers(answers);
-              });
+        const auto read = [output = m_answers.output, key = cacheKey(),
+                           existing = m_workspace->live()->status().instances] {
+            const QList<operations::InstanceStatus> answers = operations::instanceStatusesFromJson(output);
+            if (!existing.isEmpty())
+                keepPeopleReports(key, answers, existing);
+            return answers;
+        };
+        parse(read, [this](const QList<operations::InstanceStatus> &answers) {
+            m_page->schedule()->setAnswers(answers);
+        });
         m_asked.clear();
         askInstances({});
     });
@@ -78,6 +125,7 @@ StatusController::StatusController(shell::Workspace *workspace, shell::OverviewP
             m_asked.clear();
             m_waiting.clear();
             loadLastKnown();
+            loadPeopleReports();
         });
 }
 
@@ -116,6 +164,16 @@ void StatusController::loadLastKnown()
         if (key == cacheKey() && (known->first || known->second))
             m_workspace->live()->setLastKnown(known->first, known->second);
     });
+}
+
+void StatusController::loadPeopleReports()
+{
+    shell::workElsewhere(
+        this, [key = cacheKey()] { return readPeopleReports(key); },
+        [this, key = cacheKey()](const auto &reports) {
+            if (key == cacheKey() && !reports->isEmpty())
+                m_workspace->live()->addPeopleReports(*reports);
+        });
 }
 
 // The command also prints a status when it fails to read a part of it.

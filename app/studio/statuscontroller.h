@@ -31,6 +31,7 @@ private:
     template<class Work, class Then> void parse(Work work, Then then);
     QString cacheKey() const;
     void loadLastKnown();
+    void loadPeopleReports();
     void cancel();
     void takeStatus(const QString &errors);
     void readUsage(const QStringList &instances);

@@ -5,6 +5,7 @@
 #include "core/base/result.h"
 #include "workers/cloud/credentials.h"
 #include "workers/cloud/discovery.h"
+#include "workers/desk/proposals.h"
 
 #include <QDir>
 #include <QProcessEnvironment>
@@ -32,6 +33,7 @@ WizardController::WizardController(shell::ProjectWizard *wizard, const QString &
             });
     connect(wizard, &ProjectWizard::creationAsked, this, [this, commandLine](const QStringList &arguments) {
         m_errors.clear();
+        m_hasProfile = arguments.contains("--profile"_L1);
         m_client.start(commandLine, arguments, QDir::homePath());
     });
     connect(&m_client, &live::RunClient::errorOutput, this,
@@ -42,7 +44,7 @@ WizardController::WizardController(shell::ProjectWizard *wizard, const QString &
             wizard->showError(QString::fromUtf8(m_errors).trimmed());
             return;
         }
-        Q_EMIT created(QDir::home().absoluteFilePath(wizard->directory()));
+        Q_EMIT created(QDir::home().absoluteFilePath(wizard->directory()), m_hasProfile);
         wizard->accept();
     });
 }
@@ -61,4 +63,3 @@ void WizardController::readProfiles()
 } // namespace csis::studio
 
 #include "moc_wizardcontroller.cpp"
-#include "workers/desk/proposals.h"

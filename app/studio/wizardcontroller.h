@@ -18,11 +18,12 @@ public:
     void readProfiles();
 
 Q_SIGNALS:
-    void created(const QString &directory);
+    void created(const QString &directory, bool hasProfile);
 
 private:
     live::RunClient m_client;
     QByteArray m_errors;
+    bool m_hasProfile = false;
 };
 
 } // namespace csis::studio

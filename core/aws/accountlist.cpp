@@ -45,7 +45,8 @@ Login memberLogin(const identity::Account &account, const model::Group &group,
             why + SourceList{{builder.ref(), u"admin_sudo"_s}},
             why + SourceList{{user.ref(), u"public_keys"_s}},
             user.movedFrom,
-            account.admin};
+            account.admin,
+            user.until};
 }
 
 // The inverse of shellQuote(), for the words that account commands have.
@@ -115,6 +116,8 @@ AccountList AccountList::fromLaunchScript(const QString &script)
             list.logins.last().keys.append((readsKeys ? line : line.section(u' ', 2)).simplified());
         else if (command == "add_sudo"_L1)
             list.logins.last().sudo = true;
+        else if (command == "until"_L1)
+            list.logins.last().until = QDate::fromString(words.value(2), Qt::ISODate);
         else if (command == "add_keys"_L1)
             readsKeys = true;
     }
@@ -170,6 +173,9 @@ QList<ScriptPart> AccountList::entries() const
                           {{{u"users"_s, login.name}, u"moved_from"_s}}});
         for (const QString &key : login.keys)
             parts.append({u"key %1 %2"_s.arg(login.name, key).simplified(), login.keySources});
+        if (login.until.isValid())
+            parts.append({u"until %1 %2"_s.arg(login.name, login.until.toString(Qt::ISODate)).simplified(),
+                          {{{u"users"_s, login.name}, u"until"_s}}});
     }
     return parts;
 }
@@ -185,6 +191,8 @@ QString AccountList::digest() const
         keys.sort();
         keys.removeDuplicates();
         words += keys;
+        if (login.until.isValid())
+            words << login.until.toString(Qt::ISODate);
     }
     return sha256Hex(words.join(u' ').toUtf8());
 }

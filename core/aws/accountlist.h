@@ -23,6 +23,7 @@ struct Login
     terraform::SourceList keySources = {};
     QStringList formerNames = {};
     bool isAdmin = true; ///< it has an account whatever an instance's `users` says
+    QDate until = {};    ///< its last day, if it has one
 
     friend bool operator==(const Login &, const Login &) = default;
 };

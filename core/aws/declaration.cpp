@@ -5,6 +5,7 @@
 #include "core/aws/addresses.h"
 #include "core/aws/directssh.h"
 #include "core/aws/pythonmodules.h"
+#include "core/aws/scheduleactions.h"
 #include "core/base/names.h"
 #include "core/meta/resources.h"
 #include "core/model/sshranges.h"
@@ -85,6 +86,8 @@ QList<ScriptPart> guardEntries(const InstanceView &instance)
     }
     for (const QString &storage : instance.readOnlyStorages(false))
         entries.append({readOnlyEntry + storage, {instance.key(u"storages"_s)}});
+    if (instance.schedule && instance.schedule->hasStop())
+        entries.append({stopsEntry(*instance.schedule), {instance.key(u"schedule"_s)}});
     for (ScriptPart &entry : entries)
         entry.sources += liveSources(instance);
     return entries;

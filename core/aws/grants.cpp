@@ -80,7 +80,7 @@ QString withoutGrants(const QString &declaration, const Grants &grants)
         QStringList words = line.split(u' ');
         const QString kind = words.first();
         const auto isRevoked = [&](const QString &what) { return listsGrant(grants, words.value(1), what); };
-        if ((kind == "user"_L1 || kind == "former"_L1 || kind == "key"_L1) &&
+        if ((kind == "user"_L1 || kind == "former"_L1 || kind == "key"_L1 || kind == "until"_L1) &&
             (isRevoked(loginGrant) || (kind == "key"_L1 && isRevoked(keyDigest(line.section(u' ', 2))))))
             continue;
         if (kind == "user"_L1 && words.size() > 4 && isRevoked(sudoGrant))

@@ -4,6 +4,7 @@
 
 #include "core/aws/declaration.h"
 #include "core/aws/directssh.h"
+#include "core/aws/scheduleactions.h"
 #include "core/base/settingchange.h"
 #include "core/model/sshranges.h"
 #include "core/secrets/markers.h"
@@ -43,8 +44,7 @@ bool isDeclared(const Scope &scope, const InstanceView &instance, const QString 
     if (isSshPart(part))
         return !instance.sshFrom.isEmpty();
     if (part.startsWith(schedulePrefix))
-        return instance.schedule &&
-               !(key == "start"_L1 ? instance.schedule->start : instance.schedule->stop).isEmpty();
+        return instance.schedule && scheduleActions(*instance.schedule).contains(key);
     // A declaration is never empty, so it need not be written to know of its first part.
     return (key == u'0' ? instance.fetchesAccounts()
                         : key.toInt() < accountParameterCount(scope, instance)) &&

@@ -115,6 +115,10 @@ private:
             return;
         const int first = m_text.lines();
         AccountList accounts = m_instance.firstBoot->accounts;
+        // The programs that fit in the script cannot end a login, so these accounts come with the first
+        // update.
+        if (!m_instance.canFetchProgram())
+            accounts.logins.removeIf([](const Login &login) { return login.until.isValid(); });
         if (!hasAll && accounts.logins.removeIf([](const Login &login) { return !login.uid.isEmpty(); }) > 0)
             add(u"partial 1"_s, {});
         for (const ScriptPart &entry : accounts.entries())

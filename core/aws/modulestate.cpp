@@ -46,8 +46,11 @@ model::Schedule ModuleState::schedule() const
         const QRegularExpressionMatch match = cron.match(expression);
         *time = match.hasMatch() ? match.captured(2) + u':' + match.captured(1) : expression;
         found.days = match.captured(3).toLower().split(u',');
-        found.timeZone = resource[u"schedule_expression_timezone"].toString();
     }
+    if (const QStringList keys = keysOf(u"aws_scheduler_schedule.this"_s); !keys.isEmpty())
+        found.timeZone =
+            at(u"aws_scheduler_schedule.this[\"%1\"].schedule_expression_timezone"_s.arg(keys.first()))
+                .toString();
     return found;
 }
 

@@ -20,7 +20,7 @@ struct ModuleState
     QJsonValue at(const QString &path) const;
     /// The `for_each` keys of a resource, sorted.
     QStringList keysOf(const QString &resource) const;
-    /// Its members are empty if the instance has no schedule.
+    /// Only the first period and the zone. They are empty if the instance has no schedule.
     model::Schedule schedule() const;
     /// The lifecycle rule of a bucket that has this ID.
     QJsonValue bucketRule(QStringView id) const;

@@ -5,6 +5,9 @@
 #include "core/model/internalports.h"
 
 #include <QJsonArray>
+#include <QVariant>
+
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -33,6 +36,23 @@ PortChanges portChangesOf(const QJsonValue &before, const QJsonValue &after)
     for (const QString &port : portsIn(before)) {
         if (!changes.opened.removeOne(port))
             changes.closed.append(port);
+    }
+    // AWS joins a range that someone adds with the rule that has the same ports.
+    const auto rangesIn = [&](const QJsonValue &group) {
+        QList<std::pair<QString, QString>> ranges;
+        for (const auto &[port, rule] :
+             std::views::zip(portsIn(group), group[u"ingress"].toVariant().toList())) {
+            for (const QString &key : {u"cidr_blocks"_s, u"ipv6_cidr_blocks"_s}) {
+                for (const QString &range : rule.toMap().value(key).toStringList())
+                    ranges.append({port, range});
+            }
+        }
+        return ranges;
+    };
+    const auto kept = rangesIn(after);
+    for (const auto &range : rangesIn(before)) {
+        if (!kept.contains(range) && !changes.closed.contains(range.first))
+            changes.closed.append(range.first);
     }
     return changes;
 }

@@ -3,6 +3,7 @@
 #include "core/aws/recordedsettings.h"
 
 #include "core/aws/declaration.h"
+#include "core/aws/scheduleactions.h"
 #include "core/base/settingchange.h"
 #include "core/model/sshranges.h"
 #include "core/secrets/opener.h"
@@ -36,9 +37,8 @@ void RecordedSettings::readInto(model::InstanceOptions &instance) const
     if (const QString zone = value(u"schedule.time_zone"_s); zone == unsetValue)
         instance.schedule.reset();
     else if (!zone.isEmpty())
-        instance.schedule = {value(u"schedule.start"_s).remove(unsetValue),
-                             value(u"schedule.stop"_s).remove(unsetValue),
-                             entriesOfListValue(value(u"schedule.days"_s)), zone};
+        instance.schedule =
+            recordedSchedule([this](const QString &key) { return value(u"schedule."_s + key); });
     if (!m_record.contents.report.time.isEmpty())
         readUpkeepEntries(m_record.contents.upkeep, instance);
 }

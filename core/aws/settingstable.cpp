@@ -6,8 +6,10 @@
 #include "core/aws/directssh.h"
 #include "core/aws/instancegrants.h"
 #include "core/aws/membertags.h"
+#include "core/aws/scheduleactions.h"
 #include "core/aws/storagetype.h"
 #include "core/model/sshranges.h"
+#include "core/model/timetable.h"
 #include "core/secrets/markers.h"
 
 #include <algorithm>
@@ -179,35 +181,19 @@ SourceList declarationKeys(const InstanceCall &c)
     return keys + groupSources(c.item) + firstBootSources(c.item);
 }
 
-int minuteOfDay(const QString &time)
+Value actionsArgument(const model::Schedule &schedule, bool plainOnes)
 {
-    return time.section(u':', 0, 0).toInt() * 60 + time.section(u':', 1).toInt();
-}
-
-QString cronExpression(const QString &time, const QStringList &days, int daysLater)
-{
-    const QStringList &week = model::weekdays();
-    QStringList names;
-    for (qsizetype i = 0; i < week.size(); ++i) {
-        if (days.contains(week[i]))
-            names.append(week[(i + daysLater) % week.size()].toUpper());
+    QList<hcl::MapEntry> actions;
+    for (const auto &[key, expression] : scheduleActions(schedule).asKeyValueRange()) {
+        if (isPlainAction(key) == plainOnes)
+            actions.append({key, expression});
     }
-    const int minute = minuteOfDay(time);
-    return u"cron(%1 %2 ? * %3 *)"_s.arg(minute % 60)
-        .arg(minute / 60)
-        .arg(names.isEmpty() ? u"*"_s : names.join(u','));
+    return Value::map(std::move(actions), Layout::Lines);
 }
 
 Value scheduleArgument(const model::Schedule &schedule, const QString &role)
 {
-    QList<hcl::MapEntry> actions;
-    if (!schedule.start.isEmpty())
-        actions.append({u"start"_s, cronExpression(schedule.start, schedule.days, 0)});
-    if (!schedule.stop.isEmpty()) {
-        const bool isOvernight = minuteOfDay(schedule.stop) < minuteOfDay(schedule.start);
-        actions.append({u"stop"_s, cronExpression(schedule.stop, schedule.days, isOvernight ? 1 : 0)});
-    }
-    return Value::map({{u"actions"_s, Value::map(std::move(actions), Layout::Lines)},
+    return Value::map({{u"actions"_s, actionsArgument(schedule, true)},
                        {u"role"_s, role},
                        {u"time_zone"_s, schedule.timeZone}},
                       Layout::Lines);
@@ -370,7 +356,7 @@ auto hasResource(const QString &address)
 
 QString timeValue(const QString &time)
 {
-    return time.contains(u':') ? QTime(0, 0).addSecs(60 * minuteOfDay(time)).toString(u"HH:mm")
+    return time.contains(u':') ? QTime(0, 0).addSecs(60 * model::minuteOfDay(time)).toString(u"HH:mm")
                                : valueOrUnset(time);
 }
 
@@ -381,15 +367,44 @@ QString daysValue(const model::Schedule &schedule)
     return listValue(days);
 }
 
-Tracked<InstanceCall> scheduleSetting(const QString &key, QString (*text)(const model::Schedule &),
-                                      QStringList plan)
+QString periodsValue(const model::Schedule &schedule)
+{
+    QStringList periods;
+    for (const model::SchedulePeriod &period : schedule.periods)
+        periods.append(period.text());
+    return listValue(inOrder(periods));
+}
+
+QString daysOffValue(const model::Schedule &schedule)
+{
+    QStringList ranges;
+    for (const model::DayRange &range : model::Term::of(schedule).daysOff)
+        ranges.append(range.text());
+    return listValue(inOrder(ranges));
+}
+
+using ScheduleText = QString (*)(const model::Schedule &);
+
+// The expressions do not show how periods and dates were written, so those are recorded as declared.
+Tracked<InstanceCall> termSetting(const QString &key, ScheduleText text, QStringList plan)
 {
     for (QString &path : plan)
         path.prepend(u"aws_scheduler_schedule.this"_s);
     return {.key = u"schedule."_s + key,
             .declared = [=](auto &c) { return c.item.schedule ? text(*c.item.schedule) : unsetValue; },
-            .read = [=](auto &state) { return text(state.schedule()); },
-            .plan = plan << u"tags.csis_schedule"_s};
+            .plan = plan,
+            .isOptional = true};
+}
+
+Tracked<InstanceCall> scheduleSetting(const QString &key, ScheduleText text, const QStringList &plan)
+{
+    Tracked<InstanceCall> setting = termSetting(key, text, plan + QStringList{u"[\"start-"_s, u"[\"stop-"_s});
+    setting.read = [=](auto &state) { return text(state.schedule()); };
+    setting.plan << u"tags.csis_schedule"_s << u"aws_ssm_parameter.accounts"_s;
+    setting.isOptional = false;
+    if (key != "time_zone"_L1)
+        setting.isUnreadable = [](auto &c) { return c.item.schedule && !c.item.schedule->isPlain(); };
+    return setting;
 }
 
 Tracked<InstanceCall> accessSetting(const QString &key, QStringList model::Access::*list)
@@ -602,7 +617,14 @@ const QList<Setting<InstanceCall>> &instanceSettings()
          {scheduleSetting(u"start"_s, [](auto &s) { return timeValue(s.start); }, {start}),
           scheduleSetting(u"stop"_s, [](auto &s) { return timeValue(s.stop); }, {stop}),
           scheduleSetting(u"days"_s, daysValue, {start, stop}),
-          scheduleSetting(u"time_zone"_s, [](auto &s) { return valueOrUnset(s.timeZone); }, {start + u"_timezone"_s, stop + u"_timezone"_s})}},
+          scheduleSetting(u"time_zone"_s, [](auto &s) { return valueOrUnset(s.timeZone); }, {start + u"_timezone"_s, stop + u"_timezone"_s}),
+          termSetting(u"periods"_s, periodsValue, {u"[\"start-"_s, u"[\"stop-"_s, start, stop}),
+          termSetting(u"first_day"_s, [](auto &s) { return valueOrUnset(s.firstDay); }, {u"[\"start-"_s, start}),
+          termSetting(u"last_day"_s, [](auto &s) { return valueOrUnset(s.lastDay); }, {u"[\"start-"_s, start}),
+          termSetting(u"days_off"_s, daysOffValue, {u"[\"start-"_s, start})}},
+        {u"schedule"_s, "more_schedule_actions",
+         [](auto &c) { return c.item.schedule ? ifSet(actionsArgument(*c.item.schedule, false)) : Value(); },
+         [](auto &c) { return SourceList{c.item.key(u"ephemeral"_s), c.item.key(u"schedule"_s)}; }},
     });
     return rows;
 }

@@ -44,6 +44,8 @@ template<typename Call> struct Tracked
     bool checksDrift = false; ///< core/live reads it from AWS under the same key
     /// It is recorded only if it is set, so the records of versions that lacked it are complete.
     bool isOptional = false;
+    /// Whether the state does not show the value, so that `read` is skipped.
+    std::function<bool(const Call &)> isUnreadable = {};
 };
 
 /// One row of the table of settings.

@@ -19,13 +19,16 @@ struct AccessChange
         GainsKey,
         HasDocker,
         LosesDocker,
-        HasNoKey ///< gets an account, but cannot log in
+        HasNoKey, ///< gets an account, but cannot log in
+        GetsLastDay,
+        LosesLastDay
     };
 
     QString user;
     Kind kind = Kind::LosesLogin;
     QString formerName = {};
     bool wasRevoked = false; ///< an earlier apply took away what the user gains
+    QString lastDay = {};    ///< the one that the user gets or loses, as in 2027-06-30
 
     friend auto operator<=>(const AccessChange &, const AccessChange &) = default;
 };

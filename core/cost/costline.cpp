@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cost/costline.h"
+#include "core/model/timetable.h"
 
 #include <algorithm>
 
@@ -9,7 +10,6 @@ using namespace Qt::StringLiterals;
 namespace csis::cost {
 namespace {
 
-constexpr int minutesPerDay = 24 * 60;
 constexpr int usualRootVolumeSize = 8;
 constexpr int includedGp3Iops = 3000;
 constexpr int includedGp3Throughput = 125;
@@ -17,10 +17,10 @@ constexpr int io2TierSize = 32000;
 
 } // namespace
 
-double scheduledHours(int startMinute, int stopMinute, qsizetype days)
+double scheduledHours(const model::Schedule &schedule)
 {
-    const int minutes = stopMinute - startMinute + (stopMinute > startMinute ? 0 : minutesPerDay);
-    return hoursPerMonth * minutes / minutesPerDay * double(days) / 7;
+    constexpr int hoursPerWeek = 7 * 24;
+    return hoursPerMonth * model::weeklyHours(schedule) / hoursPerWeek;
 }
 
 CostLine rootVolumeLine(int size, const QString &type)

@@ -4,6 +4,7 @@
 
 #include "core/aws/volumesettings.h"
 #include "core/cost/prices.h"
+#include "core/model/schedule.h"
 
 namespace csis::cost {
 
@@ -41,8 +42,8 @@ struct CostLine
 
 // The estimate and the difference of a plan build their lines with these functions. The lines have no rates.
 
-/// The hours per month of an instance that runs between two minutes of the day, on `days` days of the week.
-double scheduledHours(int startMinute, int stopMinute, qsizetype days);
+/// The hours that a schedule runs its instance in a month of the term without days off.
+double scheduledHours(const model::Schedule &schedule);
 /// A size of 0 and an empty type stand for those of the AMI, and are assumed to be 8 GiB and gp3.
 CostLine rootVolumeLine(int size, const QString &type = {});
 /// The storage of an EBS volume, and the IOPS and throughput that its price does not include.

@@ -4,6 +4,7 @@
 
 #include <QLocale>
 
+#include <algorithm>
 #include <cmath>
 
 using namespace Qt::StringLiterals;
@@ -52,6 +53,13 @@ QString CostText::amount(double monthly, bool hasUsage, bool hasUnknown)
 
 QString CostText::amount(const ItemCost &cost)
 {
+    if (!cost.hasUnknown &&
+        std::ranges::contains(cost.lines, CostLine::Purpose::StartedByHand, &CostLine::purpose)) {
+        double hourly = 0;
+        for (const CostLine &line : cost.lines)
+            hourly += line.quantity ? 0 : line.rate.value_or(0);
+        return tr("%1/month + %2/hour").arg(dollars(cost.monthly), u'$' + number(hourly, 2, 3));
+    }
     const QString text = amount(cost.monthly, cost.hasUsage, cost.hasUnknown);
     return cost.isUpperLimit() ? tr("up to %1").arg(text) : text;
 }
@@ -68,7 +76,7 @@ QString CostText::label(const CostLine &line)
     case Scheduled:
         return tr("%1 on a schedule").arg(line.variant);
     case StartedByHand:
-        return tr("%1, if it is restarted after each stop").arg(line.variant);
+        return tr("%1, only when someone starts it").arg(line.variant);
     case StopsWhenIdle:
         return tr("%1, if it is never idle").arg(line.variant);
     case Ephemeral:

@@ -24,28 +24,17 @@ namespace {
 
 using Purpose = CostLine::Purpose;
 
-int minuteOfDay(QStringView time)
-{
-    const qsizetype colon = time.indexOf(u':');
-    return time.left(colon).toInt() * 60 + time.mid(colon + 1).toInt();
-}
-
 CostLine runningLine(const model::Instance &instance, const QString &type)
 {
     if (instance.ephemeral)
         return {Meter::Instance, type, std::nullopt, Purpose::Ephemeral};
-    if (!instance.schedule || instance.schedule->stop.isEmpty())
+    if (!instance.schedule || !instance.schedule->hasStop())
         return {Meter::Instance, type, hoursPerMonth,
                 instance.idleMinutes > 0 ? Purpose::StopsWhenIdle : Purpose::Plain};
     const model::Schedule &schedule = *instance.schedule;
-    if (schedule.start.isEmpty())
-        return {Meter::Instance, type, hoursPerMonth, Purpose::StartedByHand};
-    const qsizetype days = std::ranges::count_if(model::weekdays(), [&](const QString &day) {
-        return schedule.days.isEmpty() || schedule.days.contains(day);
-    });
-    return {Meter::Instance, type,
-            scheduledHours(minuteOfDay(schedule.start), minuteOfDay(schedule.stop), days),
-            Purpose::Scheduled};
+    if (!schedule.hasStart())
+        return {Meter::Instance, type, std::nullopt, Purpose::StartedByHand};
+    return {Meter::Instance, type, scheduledHours(schedule), Purpose::Scheduled};
 }
 
 /// Prices the items of one configuration.
@@ -282,8 +271,7 @@ private:
 bool ItemCost::isUpperLimit() const
 {
     return std::ranges::any_of(lines, [](const CostLine &line) {
-        return line.rate &&
-               (line.purpose == Purpose::StartedByHand || line.purpose == Purpose::StopsWhenIdle);
+        return line.rate && line.purpose == Purpose::StopsWhenIdle;
     });
 }
 

@@ -3,11 +3,11 @@
 #include "core/cost/plancost.h"
 
 #include "core/aws/instanceviews.h"
+#include "core/aws/scheduleactions.h"
 #include "core/cost/costtext.h"
 #include "core/gate/datalesstypes.h"
 
 #include <QJsonArray>
-#include <QRegularExpression>
 
 #include <cmath>
 
@@ -19,8 +19,7 @@ namespace {
 /// What the other resources of its module mean for the price of an instance.
 struct PlannedParts
 {
-    QString start; ///< a cron expression, like `stop`
-    QString stop;
+    QMap<QString, QString> actions; ///< see aws::scheduleActions()
     bool hasFixedAddress = false;
 };
 
@@ -39,30 +38,20 @@ PartsByModule partsIn(const gate::DetailedPlan &plan, PlanSide side)
             parts[entry.module].hasFixedAddress = (entry.*side).isObject();
         if (entry.type != "aws_scheduler_schedule"_L1)
             continue;
-        PlannedParts &schedule = parts[entry.module];
-        const QString expression = (entry.*side)["schedule_expression"_L1].toString();
-        if (entry.index == "start"_L1)
-            schedule.start = expression;
-        else if (entry.index == "stop"_L1)
-            schedule.stop = expression;
+        if (const QJsonValue expression = (entry.*side)["schedule_expression"_L1]; expression.isString())
+            parts[entry.module].actions.insert(entry.index.toString(), expression.toString());
     }
     return parts;
 }
 
-std::optional<double> hoursOf(const PlannedParts &schedule)
+std::optional<double> hoursOf(const PlannedParts &parts)
 {
-    static const QRegularExpression cron(uR"(^cron\((\d+) (\d+) \? \* (\*|[A-Z,]+) \*\)$)"_s);
-    if (schedule.stop.isEmpty() || schedule.start.isEmpty())
-        return hoursPerMonth;
-    const auto start = cron.match(schedule.start);
-    const auto stop = cron.match(schedule.stop);
-    if (!start.hasMatch() || !stop.hasMatch())
+    const std::optional<model::Schedule> schedule = aws::weeklyScheduleOf(parts.actions);
+    if (!schedule)
         return std::nullopt;
-    const auto minute = [](const QRegularExpressionMatch &time) {
-        return time.captured(2).toInt() * 60 + time.captured(1).toInt();
-    };
-    const QString days = start.captured(3);
-    return scheduledHours(minute(start), minute(stop), days == "*"_L1 ? 7 : days.count(u',') + 1);
+    if (!schedule->hasStop())
+        return hoursPerMonth;
+    return schedule->hasStart() ? std::optional(scheduledHours(*schedule)) : std::nullopt;
 }
 
 QList<CostLine> instanceLinesIn(const ResourceChange &entry, const QJsonValue &values,

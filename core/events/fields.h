@@ -88,9 +88,9 @@ template<>
 inline constexpr std::array names<Consequence>{"in-place",        "waiting",     "access",  "restart",
                                                "lost-protection", "replacement", "deletion"};
 template<>
-inline constexpr std::array names<AccessChange::Kind>{"loses-login",  "loses-sudo", "loses-key", "renamed",
-                                                      "gains-login",  "gains-sudo", "gains-key", "has-docker",
-                                                      "loses-docker", "has-no-key"};
+inline constexpr std::array names<AccessChange::Kind>{
+    "loses-login", "loses-sudo", "loses-key",    "renamed",    "gains-login",   "gains-sudo",
+    "gains-key",   "has-docker", "loses-docker", "has-no-key", "gets-last-day", "loses-last-day"};
 
 template<>
 inline constexpr std::array names<EffectKind>{
@@ -196,7 +196,8 @@ CSIS_FIELDS(Waiting, always("root", &T::root), always("producers", &T::producers
             ifSet("destroys", &T::destroys));
 CSIS_FIELDS(Skipped, always("root", &T::root), always("lifecycle", &T::lifecycle), always("what", &T::what));
 CSIS_FIELDS(AccessChange, always("user", &T::user), always("kind", &T::kind),
-            ifSet("formerName", &T::formerName), ifSet("wasRevoked", &T::wasRevoked));
+            ifSet("formerName", &T::formerName), ifSet("wasRevoked", &T::wasRevoked),
+            ifSet("lastDay", &T::lastDay));
 CSIS_FIELDS(HomeLocation, always("kind", &T::kind), always("name", &T::name),
             ifSet("endangered", &T::isEndangered));
 CSIS_FIELDS(SettingChange, always("key", &T::key), ifSet("before", &T::before), always("after", &T::after),
@@ -214,7 +215,8 @@ CSIS_FIELDS(PendingItem, always("root", &T::root), always("kind", &T::kind), alw
             ifSet("obstacle", &T::obstacle), always("power", &T::power),
             ifSet("updatesAtBoot", &T::updatesAtBoot), always("monthly", &T::monthly),
             ifSet("addsUsage", &T::addsUsage), ifSet("unknownPrice", &T::hasUnknownPrice),
-            ifSet("advice", &T::advice), ifSet("ephemeral", &T::isEphemeral));
+            ifSet("advice", &T::advice), ifSet("ephemeral", &T::isEphemeral),
+            ifSet("snapshotMonthly", &T::snapshotMonthly));
 CSIS_FIELDS(Forecast, always("items", &T::items), ifSet("drift", &T::drift));
 CSIS_FIELDS(Remaining, always("items", &T::items), ifSet("unchecked", &T::unchecked));
 CSIS_FIELDS(Plan, always("root", &T::root), always("counts", &T::counts), always("digest", &T::digest),

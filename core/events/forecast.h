@@ -60,6 +60,7 @@ struct PendingItem
     QList<HomeLocation> homes = {}; ///< of those who lose their login in `access`
     /// The apply verifies and removes it. It launches it first, unless an earlier run has left it running.
     bool isEphemeral = false;
+    double snapshotMonthly = 0; ///< the most that the snapshot of `keepsSnapshot` costs; 0 if it is unknown
 
     bool operator==(const PendingItem &) const = default;
     model::ItemRef ref() const { return {kind, name}; }

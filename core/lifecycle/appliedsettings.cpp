@@ -36,8 +36,9 @@ template<typename Call> struct SettingsReader
             for (const aws::Tracked<Call> &tracked : row.tracked) {
                 const QString declared = tracked.declared(open);
                 // Only a plan can tell which subnet is the default one.
-                const QString value =
-                    tracked.read && declared != "default"_L1 ? tracked.read(state) : declared;
+                const bool isRead = tracked.read && declared != "default"_L1 &&
+                                    !(tracked.isUnreadable && tracked.isUnreadable(open));
+                const QString value = isRead ? tracked.read(state) : declared;
                 if ((declared.isEmpty() || tracked.isOptional) && valueOrUnset(value) == unsetValue)
                     continue;
                 if (const config::EncryptedValue *secret =
@@ -85,6 +86,21 @@ void keepSettings(meta::ResourceRecord &record, const meta::ResourceRecord &read
     if (record.tags != read.tags)
         record.unconfirmed.append(u"tags"_s);
     record.unconfirmed.removeDuplicates();
+}
+
+// The cost so far prices each day by the volume of that day.
+void noteFormerVolume(meta::ResourceRecord &record, const QMap<QString, QString> &before,
+                      const AppliedRun &run)
+{
+    const auto isKnown = [](const QString &value) {
+        return !value.isEmpty() && !aws::hasEncryptedPart(value);
+    };
+    for (const QString &key :
+         {u"size"_s, u"volume_type"_s, u"iops"_s, u"throughput"_s, u"root_volume_size"_s}) {
+        const QString after = record.settings.value(key);
+        if (isKnown(before[key]) && isKnown(after) && before[key] != after)
+            record.formerSettings.append({key, before[key], run.occasion.at});
+    }
 }
 
 aws::ModuleState stateOf(const AppliedRun &run, const model::ItemRef &item)
@@ -162,7 +178,9 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
         read.settings = reader.settings(aws::storageSettings(root.kind));
         reader.readTags(address, *runtime, read);
     }
+    const QMap<QString, QString> before = record.settings;
     keepSettings(record, read, isReliable(run, scope.meta, storage.ref(), address));
+    noteFormerVolume(record, before, run);
 }
 
 void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const aws::InstanceView &instance,
@@ -199,7 +217,9 @@ void recordSettings(meta::ResourceRecord &record, const aws::Scope &scope, const
             record.settings.value(u"internet"_s) == "false"_L1)
             read.settings.insert(u"internet"_s, flagValue(false));
     }
+    const QMap<QString, QString> before = record.settings;
     keepSettings(record, read, isReliable(run, scope.meta, instance.ref(), address));
+    noteFormerVolume(record, before, run);
 }
 
 } // namespace csis::lifecycle

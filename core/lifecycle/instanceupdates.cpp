@@ -8,6 +8,7 @@
 #include "core/aws/grants.h"
 #include "core/aws/reconciler.h"
 #include "core/aws/recordedsettings.h"
+#include "core/aws/scheduleactions.h"
 #include "core/aws/volumemoves.h"
 #include "core/aws/volumesettings.h"
 #include "core/base/remedies.h"
@@ -54,6 +55,7 @@ QMap<QString, meta::AccountRecord> accountRecords(const config::Configuration &c
         meta::AccountRecord &record = records[login.name];
         record.settings = shortDigest(QStringList{login.uid, login.group, login.shell}.join(u' '));
         record.sudo = login.sudo;
+        record.until = login.until.toString(Qt::ISODate);
         for (const QString &key : login.keys) {
             const QString material = key.section(u' ', 1, 1);
             const bool isSecret = configuration.opened &&
@@ -97,13 +99,30 @@ bool hasAll(const QStringList &sorted, const QStringList &wanted)
     return std::ranges::includes(sorted, wanted);
 }
 
-QList<AccessChange> accessOfNewAccount(const QString &name, bool hasKey, bool hasSudo)
+QList<AccessChange> accessOfNewAccount(const QString &name, bool hasKey, bool hasSudo, const QString &until)
 {
     QList<AccessChange> access{
         {name, hasKey ? AccessChange::Kind::GainsLogin : AccessChange::Kind::HasNoKey}};
     if (hasSudo)
         access.append({name, AccessChange::Kind::GainsSudo});
+    if (!until.isEmpty())
+        access.append({.user = name, .kind = AccessChange::Kind::GetsLastDay, .lastDay = until});
     return access;
+}
+
+void compareLastDay(const QString &name, const QString &known, const QString &declared, PendingUpdate &update)
+{
+    using enum AccessChange::Kind;
+    if (known == declared)
+        return;
+    update.addRestated(declared.isEmpty()
+                           ? InstanceUpdates::tr("remove the last day of %1").arg(name)
+                           : InstanceUpdates::tr("end the login of %1 after %2").arg(name, declared));
+    if (!known.isEmpty() && (declared.isEmpty() || declared > known))
+        update.access.append({.user = name, .kind = LosesLastDay, .lastDay = known});
+    if (!declared.isEmpty())
+        update.access.append({.user = name, .kind = GetsLastDay, .lastDay = declared});
+    addSetting(update, {u"until"_s, valueOrUnset(known), valueOrUnset(declared), Consequence::Access}, name);
 }
 
 // Docker is as good as root, which is news only for those without sudo.
@@ -191,7 +210,8 @@ void InstanceUpdates::describeInheritance(const aws::InstanceView &view, Pending
     QStringList names;
     for (const aws::Login &login : view.firstBoot->accounts.logins) {
         names.append(login.name);
-        update.access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo);
+        update.access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo,
+                                            login.until.toString(Qt::ISODate));
     }
     update.changes.append(tr("start managing the accounts of %1, and set their undeclared keys aside")
                               .arg(names.join(u", "_s)));
@@ -311,6 +331,7 @@ void InstanceUpdates::compareAccount(const QString &name, const meta::AccountRec
                     listValue(areNamed ? declared.keyEnds : declared.keys), Consequence::Access},
                    name);
     }
+    compareLastDay(name, known.until, declared.until, update);
     bool isEdited = known.settings != declared.settings;
     for (int index = 0; const QString &key : {u"uid"_s, u"gid"_s, u"group"_s, u"shell"_s}) {
         const QString before = known.details.section(u' ', index, index);
@@ -375,7 +396,7 @@ void InstanceUpdates::compareAccounts(const aws::InstanceView &view, InstanceCon
             continue;
         }
         added.append(name);
-        update.access += accessOfNewAccount(name, !account.keys.isEmpty(), account.sudo);
+        update.access += accessOfNewAccount(name, !account.keys.isEmpty(), account.sudo, account.until);
     }
     if (!added.isEmpty())
         update.addRestated((added.size() == 1 ? tr("add the account of %1") : tr("add the accounts of %1"))
@@ -386,7 +407,8 @@ QList<AccessChange> InstanceUpdates::accessAtLaunch(const aws::InstanceView &vie
 {
     QList<AccessChange> access;
     for (const aws::Login &login : view.firstBoot ? view.firstBoot->accounts.logins : QList<aws::Login>())
-        access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo);
+        access += accessOfNewAccount(login.name, !login.keys.isEmpty(), login.sudo,
+                                     login.until.toString(Qt::ISODate));
     return access + dockerAccess(view, {});
 }
 
@@ -448,6 +470,13 @@ void InstanceUpdates::compareGuards(const aws::InstanceView &view, const QString
     compare(aws::filterEntry + u"userdata"_s, view.filters.contains("userdata"_L1),
             tr("keep users without sudo from reading its user data"),
             tr("remove the filter for its user data"));
+    const QString stops = view.schedule ? aws::stopsEntry(*view.schedule) : QString();
+    if (!stops.isEmpty() && !known.contains(stops))
+        update.changes.append(tr("warn its users before each scheduled stop"));
+    else if (stops.isEmpty() && std::ranges::any_of(known, [](const QString &entry) {
+                 return entry.startsWith(aws::stopsPrefix);
+             }))
+        update.changes.append(tr("end the warnings of scheduled stops"));
     for (const aws::MountView &mount : view.mounts)
         compare(aws::readOnlyEntry + mount.storage, mount.isReadOnly && mount.bucket.isEmpty(),
                 tr("make %1 read-only").arg(mount.storage), tr("make %1 writable").arg(mount.storage));
@@ -548,7 +577,9 @@ meta::AccountRecord InstanceUpdates::unconfirmed(const meta::AccountRecord &know
             known.sudo || declared.sudo,
             sortedSet(known.keys + declared.keys),
             known.details,
-            sortedSet(known.keyEnds + declared.keyEnds)};
+            sortedSet(known.keyEnds + declared.keyEnds),
+            known.until.isEmpty() || declared.until.isEmpty() ? QString()
+                                                              : std::max(known.until, declared.until)};
 }
 
 InstanceContents InstanceUpdates::afterApply(const aws::InstanceView &view, InstanceContents known,

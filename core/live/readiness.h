@@ -56,9 +56,15 @@ struct RoleFacts
 struct Readiness
 {
     QList<Shortfall> shortfalls;
-    QStringList unchecked;               ///< what could not be read, and why; it blocks nothing
+    QStringList unchecked;               ///< what could not be read; it blocks nothing
     bool areOnlyLimitsUnchecked = false; ///< quotas or offerings, which a launch checks by itself
     std::optional<RoleFacts> roles = {}; ///< nothing if they could not be read
+    QStringList causes = {};             ///< the errors behind `unchecked`, as AWS words them
+
+    void addUnchecked(const QString &what, const QString &cause);
+    /// One plain message for all of `unchecked`, without the causes.
+    QString uncheckedSentence() const;
+    QString causesSentence() const;
 };
 
 } // namespace csis::live

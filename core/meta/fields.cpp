@@ -216,7 +216,8 @@ CSIS_STORED(AccountRecord,
     field("sudo", &T::sudo),
     field("keys", &T::keys),
     field("details", &T::details, OmitEmpty),
-    field("key_ends", &T::keyEnds, OmitEmpty))
+    field("key_ends", &T::keyEnds, OmitEmpty),
+    field("until", &T::until, OmitEmpty))
 CSIS_STORED(FileSystemRecord,
     field("volume", &T::volume),
     field("size", &T::size))
@@ -235,6 +236,10 @@ CSIS_STORED(SnapshotRecord,
     field("volume", &T::volume),
     field("complete", &T::complete),
     field("keep", &T::keep))
+CSIS_STORED(FormerSetting,
+    field("key", &T::key),
+    field("value", &T::value),
+    field("until", &T::until))
 CSIS_STORED(ResourceRecord,
     field("root", &T::root, OmitEmpty),
     field("file", &T::file, OmitEmpty),
@@ -253,6 +258,7 @@ CSIS_STORED(ResourceRecord,
     field("parts", &T::parts, OmitEmpty),
     field("settings", &T::settings, OmitEmpty),
     field("tags", &T::tags, OmitEmpty),
+    field("former_settings", &T::formerSettings, OmitEmpty),
     field("module_tags", &T::moduleTags, OmitEmpty),
     field("unconfirmed", &T::unconfirmed, OmitEmpty),
     field("contents", &T::contents, OmitEmpty),

@@ -23,9 +23,11 @@ struct AccountRecord
     QString details = {};     ///< the uid, the gid, the group and the shell, with spaces between them
     QStringList keyEnds = {}; ///< the last characters of each key, sorted
 
+    QString until = {}; ///< the last day that the instance enforces, as in 2027-06-30
+
     friend bool operator==(const AccountRecord &a, const AccountRecord &b)
     {
-        return a.settings == b.settings && a.sudo == b.sudo && a.keys == b.keys;
+        return a.settings == b.settings && a.sudo == b.sudo && a.keys == b.keys && a.until == b.until;
     }
 };
 

@@ -23,6 +23,15 @@ struct SnapshotRecord
     friend bool operator==(const SnapshotRecord &, const SnapshotRecord &) = default;
 };
 
+/// A value that decided the price of a volume, until an apply changed it.
+struct FormerSetting
+{
+    QString key;
+    QString value;
+    QString until; ///< in ISO 8601
+    friend bool operator==(const FormerSetting &, const FormerSetting &) = default;
+};
+
 /// One entry of resources.yaml: the IDs and the removal policy of a storage or an instance. It outlives the
 /// YAML entry.
 struct ResourceRecord
@@ -54,6 +63,7 @@ struct ResourceRecord
     InstanceContents contents;
     QString lost;         ///< a volume that `undelete` found missing, and that an apply may therefore replace
     QString createdEmpty; ///< a volume that an apply was seen to create from no snapshot
+    QList<FormerSetting> formerSettings; ///< oldest first
 
     /// Call when the state uses the current name.
     void completeRename();

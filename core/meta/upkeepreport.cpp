@@ -7,33 +7,29 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::meta {
-namespace {
 
-QString idleState(const UpkeepReport::Idle &idle)
+QString UpkeepReport::Idle::state() const
 {
-    if (!idle.hold.isEmpty())
-        return UpkeepReport::tr("held until %1").arg(idle.hold);
-    if (!idle.error.isEmpty())
-        return UpkeepReport::tr("kept running, because a check fails: %1").arg(idle.error);
-    const QHash<QString, QString> work{{u"terminal"_s, UpkeepReport::tr("someone is typing")},
-                                       {u"notebook"_s, UpkeepReport::tr("a notebook is in use")},
-                                       {u"files"_s, UpkeepReport::tr("a user's program writes files")},
-                                       {u"cpu"_s, UpkeepReport::tr("the CPU is busy")},
-                                       {u"gpu"_s, UpkeepReport::tr("a GPU is busy")},
-                                       {u"disk"_s, UpkeepReport::tr("a disk is busy")},
-                                       {u"network"_s, UpkeepReport::tr("the network is busy")},
-                                       {u"maintenance"_s, UpkeepReport::tr("it is being updated")}};
-    return work.value(idle.busy, idle.minutes > 0 ? UpkeepReport::tr("idle for %1 min").arg(idle.minutes)
-                                                  : UpkeepReport::tr("on"));
+    if (!hold.isEmpty())
+        return tr("held until %1").arg(hold);
+    if (!error.isEmpty())
+        return tr("kept running, because a check fails: %1").arg(error);
+    const QHash<QString, QString> work{{u"terminal"_s, tr("someone is typing")},
+                                       {u"notebook"_s, tr("a notebook is in use")},
+                                       {u"files"_s, tr("a user's program writes files")},
+                                       {u"cpu"_s, tr("the CPU is busy")},
+                                       {u"gpu"_s, tr("a GPU is busy")},
+                                       {u"disk"_s, tr("a disk is busy")},
+                                       {u"network"_s, tr("the network is busy")},
+                                       {u"maintenance"_s, tr("it is being updated")}};
+    return work.value(busy, minutes > 0 ? tr("idle for %1 min").arg(minutes) : tr("on"));
 }
-
-} // namespace
 
 QStringList UpkeepReport::lines() const
 {
     QStringList lines;
     if (idle)
-        lines.append(tr("Idle stop: %1").arg(idleState(*idle)));
+        lines.append(tr("Idle stop: %1").arg(idle->state()));
     if (memory)
         lines.append(tr("Memory: it ran out at %1, and %2 was ended").arg(memory->time, memory->program));
     if (!updates)

@@ -22,6 +22,8 @@ struct UpkeepReport
         QString busy;    ///< what keeps it running; see reconciler/idle.py
         QString hold;    ///< the end of the longest hold
         QString error;   ///< of a check, which then counts as busy
+        /// As in "a GPU is busy".
+        QString state() const;
         friend bool operator==(const Idle &, const Idle &) = default;
     };
     struct Updates

@@ -3,6 +3,7 @@
 #include "core/model/people.h"
 
 #include "core/model/describecommon.h"
+#include "core/model/lastday.h"
 #include "core/model/shorthands.h"
 #include "core/model/wishes.h"
 #include "core/schema/scalars.h"
@@ -188,6 +189,14 @@ const Kind &userKind()
                         static const QRegularExpression path(uR"(\A((/[\w.+-]+)+|ENC\[\S+\]|([a-z]*sh))\z)"_s);
                         const QRegularExpressionMatch match = path.match(node.text());
                         user.shell = (match.hasCaptured(3) ? u"/bin/"_s : QString()) + match.captured();
+                    })
+            // The rule user.until reports a value that is not a day.
+            .custom({.name = u"until"_s, .mayBeEncrypted = false, .effect = Effect::Identity,
+                     .doc = Say::tr("The last day of the login, such as 2027-06-30. When that day ends in UTC, each instance ends the "
+                                    "login and its sessions by itself. The home is kept."),
+                     .form = {Say::tr("Last day"), Section::Access, 0, {}, Control::Date}},
+                    [](User &user, const yaml::Node &node, const Field &, schema::Binder &) {
+                        user.until = LastDay::parse(node.text()).value_or(QDate());
                     })
             .add(&User::movedFrom, {.name = u"moved_from"_s, .type = FieldType::TextList, .effect = Effect::Identity,
                                     .doc = Say::tr("Earlier names. The account and its home are renamed, and keep their files."),

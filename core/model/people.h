@@ -5,6 +5,8 @@
 #include "core/model/accountkeys.h"
 #include "core/model/builder.h"
 
+#include <QDate>
+
 namespace csis::model {
 
 /// `group_builders` of `type: posix`: owns no root.
@@ -43,6 +45,7 @@ struct User : Item {
     QStringList publicKeys;
     QString shell; ///< a path; empty for that of the group builder
     QStringList movedFrom;
+    QDate until; ///< the last day of the login (core/model/lastday.h); invalid if there is none
     yaml::Node admin; ///< only the implied group of a single-file project reads it
     bool isServiceAccount = false;
     bool isEnabled = true;

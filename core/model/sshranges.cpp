@@ -54,14 +54,23 @@ QString AddressRange::text() const
     return octets.join(u'.') + u'/' + QString::number(prefix);
 }
 
+static bool isInBlocks(const AddressRange &range, const QStringList &blocks)
+{
+    return std::ranges::any_of(blocks, [&range](const QString &text) {
+        const AddressRange block = AddressRange::parse(text).value_or(AddressRange());
+        return range.prefix >= block.prefix && AddressRange{range.address, block.prefix}.network() == block;
+    });
+}
+
 bool AddressRange::isPrivate() const
 {
-    static const std::array blocks{u"10.0.0.0/8"_s,     u"100.64.0.0/10"_s, u"127.0.0.0/8"_s,
-                                   u"169.254.0.0/16"_s, u"172.16.0.0/12"_s, u"192.168.0.0/16"_s};
-    return std::ranges::any_of(blocks, [this](const QString &text) {
-        const AddressRange block = parse(text).value_or(AddressRange());
-        return prefix >= block.prefix && AddressRange{address, block.prefix}.network() == block;
-    });
+    return isInBlocks(*this, {u"10.0.0.0/8"_s, u"100.64.0.0/10"_s, u"127.0.0.0/8"_s, u"169.254.0.0/16"_s,
+                              u"172.16.0.0/12"_s, u"192.168.0.0/16"_s});
+}
+
+bool AddressRange::isExample() const
+{
+    return isInBlocks(*this, {u"192.0.2.0/24"_s, u"198.51.100.0/24"_s, u"203.0.113.0/24"_s});
 }
 
 bool AddressRange::isEveryone() const

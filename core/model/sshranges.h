@@ -26,6 +26,8 @@ struct AddressRange
     QString text() const;
     /// No traffic from the internet has such a source.
     bool isPrivate() const;
+    /// RFC 5737 reserves it for documentation.
+    bool isExample() const;
     /// No institution has more than a /8, and two halves must not get around the decision for `anywhere`. The
     /// instance module has the same limit.
     bool isEveryone() const;

@@ -24,7 +24,8 @@ AccessTable::Instance accessOfInstance(const config::Configuration &configuratio
                                    .hasDocker = view.docker,
                                    .unfiltered = view.isLive ? QStringList() : view.filters};
     for (const aws::Login &login : view.firstBoot ? view.firstBoot->accounts.logins : QList<aws::Login>())
-        instance.logins.append({login.name, login.sudo, !login.keys.isEmpty()});
+        instance.logins.append(
+            {login.name, login.sudo, !login.keys.isEmpty(), view.isLive ? login.until : QDate()});
     for (const aws::MountView &mount : view.mounts) {
         if (mount.bucket.isEmpty())
             instance.places.append(
@@ -95,7 +96,10 @@ QJsonObject AccessTable::toJson() const
         QJsonArray logins;
         for (const Login &login : instance.logins)
             logins.append(QJsonObject{
-                {u"user"_s, login.user}, {u"sudo"_s, login.hasSudo}, {u"has_key"_s, login.hasKey}});
+                {u"user"_s, login.user},
+                {u"sudo"_s, login.hasSudo},
+                {u"has_key"_s, login.hasKey},
+                {u"until"_s, login.until.isValid() ? login.until.toString(Qt::ISODate) : QJsonValue()}});
         QJsonArray mounts;
         QJsonArray buckets;
         for (const Place &place : instance.places) {

@@ -18,6 +18,7 @@ struct AccessTable
         QString user;
         bool hasSudo = false;
         bool hasKey = false;
+        QDate until = {}; ///< invalid unless the instance can enforce it
     };
     /// A mount, or the objects under a prefix of a bucket.
     struct Place

@@ -58,6 +58,8 @@ QJsonObject encodeInstance(const InstanceStatus &one)
         object.insert("logins"_L1, QJsonArray::fromStringList(*one.logins));
     if (!one.loginsProblem.isEmpty())
         object.insert("logins_problem"_L1, one.loginsProblem);
+    if (one.people)
+        object.insert("people"_L1, one.people->toJson());
     return object;
 }
 
@@ -75,17 +77,22 @@ InstanceStatus decodeInstance(const QJsonValue &one)
             decodeTime(one["started"_L1]),
             one["logins"_L1].isArray() ? std::optional(one["logins"_L1].toVariant().toStringList())
                                        : std::nullopt,
-            one["logins_problem"_L1].toString()};
+            one["logins_problem"_L1].toString(),
+            PeopleReport::fromJson(one["people"_L1])};
 }
 
 QJsonObject encodeSnapshot(const SnapshotStatus &one)
 {
-    return {{u"id"_s, one.id}, {u"taken"_s, encodeTime(one.taken)}, {u"complete"_s, one.complete}};
+    return {{u"id"_s, one.id},
+            {u"taken"_s, encodeTime(one.taken)},
+            {u"complete"_s, one.complete},
+            {u"name"_s, one.name}};
 }
 
 SnapshotStatus decodeSnapshot(const QJsonValue &one)
 {
-    return {one["id"_L1].toString(), decodeTime(one["taken"_L1]), one["complete"_L1].toBool()};
+    return {one["id"_L1].toString(), decodeTime(one["taken"_L1]), one["complete"_L1].toBool(),
+            one["name"_L1].toString()};
 }
 
 QJsonObject encodeStorage(const StorageStatus &one)

@@ -6,6 +6,7 @@
 #include "core/events/forecast.h"
 #include "core/meta/instancereport.h"
 #include "core/operations/drift.h"
+#include "core/operations/peoplereport.h"
 #include "core/operations/resizeditem.h"
 #include "core/operations/stopreason.h"
 
@@ -30,6 +31,7 @@ struct InstanceStatus
     /// Who was logged in at the time of `report`. Nothing if the instance was not asked, or did not answer.
     std::optional<QStringList> logins = {};
     QString loginsProblem = {}; ///< why it did not answer
+    std::optional<PeopleReport> people = {}; ///< its last answer, which can be older than `report`
 
     bool operator==(const InstanceStatus &) const = default;
 };
@@ -39,7 +41,10 @@ struct SnapshotStatus
     QString id;
     QDateTime taken;
     bool complete = false;
+    QString name = {}; ///< its Name tag, as `snapshot list` shows it
 
+    /// Whether a backup policy took it.
+    bool isBackup() const { return name.startsWith(u"csis-") && name.endsWith(u"-backup"); }
     bool operator==(const SnapshotStatus &) const = default;
 };
 

@@ -345,17 +345,20 @@ private:
 QJsonObject Drift::toJson() const
 {
     QJsonObject object{{u"kind"_s, kind}, {u"name"_s, name}, {u"drift"_s, drift}, {u"detail"_s, detail}, {u"hard"_s, hard}};
-    for (const auto &[key, text] : {std::pair(u"snapshot"_s, snapshot), {u"resource"_s, resource}, {u"setting"_s, setting}}) {
+    for (const auto &[key, text] : {std::pair(u"snapshot"_s, snapshot), {u"resource"_s, resource}, {u"setting"_s, setting}, {u"root"_s, root}}) {
         if (!text.isEmpty())
             object.insert(key, text);
     }
+    if (!added.isEmpty())
+        object.insert("added"_L1, QJsonArray::fromStringList(added));
     return object;
 }
 
 Drift Drift::fromJson(const QJsonValue &json)
 {
     const auto text = [&](QStringView key) { return json[key].toString(); };
-    return {text(u"kind"), text(u"name"), text(u"drift"), text(u"detail"), json[u"hard"].toBool(), text(u"snapshot"), text(u"resource"), text(u"setting")};
+    return {text(u"kind"), text(u"name"), text(u"drift"), text(u"detail"), json[u"hard"].toBool(), text(u"snapshot"), text(u"resource"), text(u"setting"),
+            json[u"added"].toVariant().toStringList(), text(u"root")};
 }
 
 bool StateReport::isHard() const

@@ -21,6 +21,8 @@ struct Drift {
     QString snapshot = {}; ///< the newest one of a missing volume
     QString resource = {}; ///< the address of what is not as it was applied
     QString setting = {};  ///< the key of the value that differs, unless that resource is gone
+    QStringList added = {}; ///< the entries that a list, such as the inbound rules, has only in AWS
+    QString root = {};      ///< the root module of `resource`
 
     QJsonObject toJson() const;
     static Drift fromJson(const QJsonValue &json);

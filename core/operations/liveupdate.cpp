@@ -100,6 +100,10 @@ LiveUpdate::Outcome LiveUpdate::outcome(const QString &output, const QDateTime &
         for (const QJsonValue name : json.value("logins"_L1).toArray())
             outcome.logins->append(printable(name.toString()));
     }
+    outcome.people = PeopleReport::fromInstance(json.value("people"_L1));
+    if (outcome.people) // an encrypted name must not reach the output
+        outcome.people->people.removeIf(
+            [this](const auto &one) { return printable(one.key()) != one.key(); });
     readProblems(json, outcome);
     readAccounts(json, outcome);
     readUpkeep(json.value("upkeep"_L1).toObject(), outcome);

@@ -4,6 +4,7 @@
 
 #include "core/aws/declaration.h"
 #include "core/lifecycle/instanceupdates.h"
+#include "core/operations/peoplereport.h"
 
 #include <QDateTime>
 
@@ -37,6 +38,7 @@ public:
         bool isInstalling = false;
         /// Who is logged in. It is not part of `contents`, because those are committed.
         std::optional<QStringList> logins = {};
+        std::optional<PeopleReport> people = {}; ///< likewise
     };
     /// `output` is what script() printed.
     Outcome outcome(const QString &output, const QDateTime &now) const;

@@ -31,9 +31,10 @@ bool addPartDrift(StateReport &report, const RootParts &root)
                                  .drift = u"changed"_s,
                                  .detail = one.sentence,
                                  .resource = applied.fullAddress(),
-                                 .setting = one.key});
-            for (const QString &rule :
-                 item.kind.isEmpty() && one.key == "ingress"_L1 ? one.added : QStringList())
+                                 .setting = one.key,
+                                 .added = one.added,
+                                 .root = root.root});
+            for (const QString &rule : one.key == "ingress"_L1 ? one.added : QStringList())
                 report.valuesInAws[item].openedPorts.append(rule.section(u' ', 0, 0));
         }
     }

@@ -13,7 +13,7 @@ struct ValuesInAws
 {
     QString machineType;
     QMap<QString, std::optional<QString>> tags;
-    QStringList openedPorts; ///< in the security group that the instances of a root module share
+    QStringList openedPorts; ///< in its own security group, or in the one that a root module shares
 };
 
 struct SettingsDrift

@@ -4,7 +4,7 @@
 
 #include "core/aws/addresses.h"
 #include "core/base/remedies.h"
-#include "core/operations/drifttext.h"
+#include "core/overview/differences.h"
 #include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
 #include "core/pending/runhistory.h"
@@ -25,19 +25,21 @@ class AttentionFinder
     Q_DECLARE_TR_FUNCTIONS(csis::overview::Attention)
 
 public:
-    AttentionFinder(const Facts &facts, const QList<DeployedRow> &rows)
-        : m_facts(facts), m_status(facts.status), m_rows(rows)
+    AttentionFinder(const Facts &facts, const QList<DeployedRow> &rows, const QList<PersonRow> &people)
+        : m_facts(facts), m_status(facts.status), m_rows(rows), m_people(people)
     {
     }
 
     QList<Attention> run()
     {
         addUnreadStatus();
-        addFailedApply();
-        addStandingEphemerals();
+        if (!m_facts.isRunActive) {
+            addFailedApply();
+            addStandingEphemerals();
+        }
         addColleagues();
+        m_found += findDifferences(m_facts, m_rows);
         for (const DeployedRow &row : m_rows) {
-            addDifference(row);
             addFullDisk(row);
             addReport(row);
         }
@@ -45,9 +47,6 @@ public:
         addMissedBackups();
         for (const QString &sentence : m_status.stalledWork)
             m_found.append({u"schedule.stalled"_s, Level::Error, {}, sentence, {review()}});
-        for (const operations::UnrecordedResource &one : m_status.unrecorded)
-            m_found.append({u"resource.unrecorded"_s, Level::Warning, {{}, one.id}, one.text, {review()}});
-        addDrift();
         addPeople();
         addSilentInstances();
         addLimits();
@@ -194,30 +193,37 @@ private:
                             {get}});
     }
 
-    void addDifference(const DeployedRow &row)
+    // A file system is a little smaller than its volume.
+    static bool wasGrownSinceReport(const DeployedRow &row)
     {
-        if (row.isDeclared && (row.state == "missing"_L1 || row.state == "terminated"_L1))
-            m_found.append({u"item.missing"_s,
-                            Level::Error,
-                            row.item,
-                            tr("%1 was applied, but does not exist in AWS.").arg(row.item.name),
-                            {review()}});
-        if (!row.resized)
-            return;
-        const operations::ResizedItem &one = *row.resized;
-        QList<Button> buttons{review()};
-        if (row.isDeclared && !pendingValue(row, one.key()))
-            buttons.prepend(
-                {Fix::SetValue,
-                 tr("Keep %1").arg(one.item.kind == aws::instancesKind ? one.actual : one.actual + u" GiB"_s),
-                 one.key(), one.actual});
-        m_found.append({u"item.resized"_s, one.monthly > one.appliedMonthly ? Level::Error : Level::Warning,
-                        row.item, one.text(), buttons, tr("changed in AWS")});
+        constexpr double bytesPerGiB = 1 << 30;
+        constexpr double overhead = 0.12;
+        return row.disk && row.gibibytes - (double(row.disk->total) / bytesPerGiB) >
+                               std::max(2.0, overhead * row.gibibytes);
     }
 
-    static const SettingChange *pendingValue(const DeployedRow &row, const QString &key)
+    void addGrownDisk(const DeployedRow &row)
     {
-        return row.pending.isEmpty() ? nullptr : row.pending.first().setting(key);
+        const QString host = row.isInstance() ? row.item.name : row.hosts.value(0);
+        if (host.isEmpty())
+            return;
+        const bool isStopped = namesOf([](const DeployedRow &one) {
+                                   return one.isInstance() && !one.isRunning();
+                               }).contains(host);
+        m_found.append(
+            {.id = u"disk.grown"_s,
+             .level = isStopped ? Level::Info : Level::Warning,
+             .item = row.item,
+             .text =
+                 (isStopped ? tr("The full volume of %1 has been grown to %2 GiB. Its file system grows "
+                                 "when %3 starts.")
+                            : tr("The full volume of %1 has been grown to %2 GiB, but %3 has not reported "
+                                 "a larger file system yet."))
+                     .arg(row.item.name, QString::number(row.gibibytes), host),
+             .buttons = isStopped ? QList<Button>{{Fix::Start, tr("Start")}}
+                                  : QList<Button>{{Fix::Refresh, tr("Check again")}, review()},
+             .brief = tr("grown, not reported yet"),
+             .hosts = row.hosts});
     }
 
     void addFullDisk(const DeployedRow &row)
@@ -227,19 +233,22 @@ private:
         const int percent = row.percentUsed().value_or(0);
         if (percent < nearlyFull || !row.isDeclared)
             return;
+        if (wasGrownSinceReport(row))
+            return addGrownDisk(row);
         const QString key = row.isInstance() ? u"root_volume_size"_s : u"size"_s;
         const int larger = ((row.gibibytes * 5 / 4 / roundSize) + 1) * roundSize;
-        const Button button = pendingValue(row, key) ? review()
-                              : row.gibibytes > 0    ? Button{Fix::SetValue, tr("Grow to %1 GiB").arg(larger),
+        const Button button = row.pendingValue(key) ? review()
+                              : row.gibibytes > 0   ? Button{Fix::SetValue, tr("Grow to %1 GiB").arg(larger),
                                                            key, QString::number(larger)}
-                                                     : Button{Fix::EditField, tr("Grow it"), key};
-        m_found.append({u"disk.full"_s,
-                        Level::Warning,
-                        row.item,
-                        (row.isInstance() ? tr("The root volume of %1 is %2% full.") : tr("%1 is %2% full."))
-                            .arg(row.item.name, QString::number(percent)),
-                        {button},
-                        tr("%1% full").arg(percent)});
+                                                    : Button{Fix::EditField, tr("Grow it"), key};
+        m_found.append(
+            {.id = u"disk.full"_s,
+             .item = row.item,
+             .text = (row.isInstance() ? tr("The root volume of %1 is %2% full.") : tr("%1 is %2% full."))
+                         .arg(row.item.name, QString::number(percent)),
+             .buttons = {button},
+             .brief = tr("%1% full").arg(percent),
+             .hosts = row.hosts});
     }
 
     bool isBackupOverdue(const DeployedRow &row) const
@@ -248,7 +257,9 @@ private:
         if (m_facts.isSandbox || !row.isVolume() || row.archived || !row.hasBackups || !row.snapshots)
             return false;
         const int hours = row.backupHours > 0 ? row.backupHours : model::Backup().everyHours;
-        const QDateTime since = std::max(row.snapshots->value(0).taken, row.since);
+        // A snapshot that was taken by hand does not show that the policy works.
+        const auto last = std::ranges::find_if(*row.snapshots, &operations::SnapshotStatus::isBackup);
+        const QDateTime since = last == row.snapshots->end() ? row.since : std::max(last->taken, row.since);
         return since.isValid() && since.secsTo(m_status.read) > qint64(hours + graceHours) * secondsPerHour;
     }
 
@@ -257,14 +268,19 @@ private:
         const QStringList names = namesOf([this](const DeployedRow &row) { return isBackupOverdue(row); });
         if (names.isEmpty())
             return;
-        Attention &entry =
-            m_found.emplace_back(Attention{u"backup.missed"_s,
-                                           Level::Warning,
-                                           {aws::storagesKind, names.first()},
-                                           tr("The backup of %1 is overdue.").arg(OverviewText::some(names)),
-                                           {{Fix::Snapshot, tr("Take a snapshot…")}},
-                                           tr("backup overdue")});
+        const QString remains = tr("The backup is overdue until AWS takes the next one. An apply repairs its "
+                                   "policy, and a snapshot protects the data until then.");
+        Attention &entry = m_found.emplace_back(
+            Attention{u"backup.missed"_s,
+                      Level::Warning,
+                      {aws::storagesKind, names.first()},
+                      tr("The backup of %1 is overdue.").arg(OverviewText::some(names)),
+                      {{.fix = Fix::Review, .title = tr("Review"), .remains = remains},
+                       {.fix = Fix::Snapshot, .title = tr("Take a snapshot…"), .remains = remains}},
+                      tr("backup overdue")});
         entry.others = names.sliced(1);
+        for (const DeployedRow &row : m_rows)
+            entry.hosts += entry.isAbout(row.item) ? row.hosts : QStringList();
     }
 
     void addReport(const DeployedRow &row)
@@ -272,7 +288,11 @@ private:
         const meta::InstanceReport &report = row.report;
         const QString &name = row.item.name;
         const QString log = report.lines().join(u'\n');
-        const Button connect{Fix::Connect, tr("Connect…")};
+        const auto logIn = [&](const QString &remains) {
+            return row.state.startsWith("stop"_L1)
+                       ? Button{.fix = Fix::Start, .title = tr("Start"), .remains = remains}
+                       : Button{.fix = Fix::Connect, .title = tr("Connect…"), .remains = remains};
+        };
         if (!report.problems.isEmpty())
             m_found.append(
                 {u"instance.problem"_s,
@@ -283,22 +303,30 @@ private:
                  tr("reports a problem"),
                  log});
         else if (report.hasUserdataFailed())
-            m_found.append({u"instance.userdata"_s,
-                            Level::Warning,
-                            row.item,
-                            tr("The userdata script of %1 failed.").arg(name),
-                            {connect},
-                            tr("userdata failed"),
-                            log});
+            m_found.append(
+                {u"instance.userdata"_s,
+                 Level::Warning,
+                 row.item,
+                 tr("The userdata script of %1 failed, and does not run again.").arg(name),
+                 {logIn(
+                      tr("Finish the script's work on %1. Then mark it as done there with `%2`, and refresh.")
+                          .arg(
+                              name,
+                              u"echo 0 | sudo tee /var/lib/csis/userdata.result && sudo rm -f /var/lib/csis/launch-failed"_s)),
+                  {Fix::Replace, tr("Replace…")}},
+                 tr("userdata failed"),
+                 log});
         const auto &updates = report.upkeep.updates;
         if (updates && !updates->error.isEmpty())
-            m_found.append({u"updates.failing"_s,
-                            Level::Warning,
-                            row.item,
-                            tr("The security updates of %1 fail: %2").arg(name, updates->error),
-                            {connect},
-                            tr("updates fail"),
-                            log});
+            m_found.append(
+                {u"updates.failing"_s,
+                 Level::Warning,
+                 row.item,
+                 tr("The security updates of %1 fail: %2").arg(name, updates->error),
+                 {logIn(tr("Fix the cause on %1. The entry stays until its next daily update succeeds.")
+                            .arg(name))},
+                 tr("updates fail"),
+                 log});
         // A start after the report was that restart.
         else if (updates && updates->needsReboot && row.isRunning() &&
                  row.since < QDateTime::fromString(report.time, Qt::ISODate))
@@ -310,62 +338,36 @@ private:
                             tr("needs a restart")});
     }
 
-    void addDrift()
-    {
-        auto [time, drift, unavailable, log] = m_facts.drift.value_or(DriftCheck());
-        for (const operations::Drift &one : m_status.drift) {
-            if (!drift.contains(one))
-                drift.append(one);
-        }
-        for (const operations::Drift &one : drift) {
-            const model::ItemRef item{one.kind + u's', one.name};
-            const bool isListed = std::ranges::any_of(m_found, [&](const Attention &other) {
-                return other.text == one.detail || (other.item == item && other.id == "item.missing"_L1);
-            });
-            const QString detail = withoutCodeMarks(one.detail);
-            // The check of a resized item can have found more than its size.
-            if (const auto resized = std::ranges::find(
-                    m_found, Attention{.id = u"item.resized"_s, .item = item}.key(), &Attention::key);
-                resized != m_found.end())
-                resized->log += detail + u'\n';
-            else if (!isListed)
-                m_found.append({u"item.drift"_s,
-                                one.hard || one.setting == "ingress"_L1 ? Level::Error : Level::Warning,
-                                item,
-                                one.kind == "builder"_L1 ? operations::DriftText::sentence(one)
-                                                         : tr("%1 differs in AWS: %2").arg(one.name, detail),
-                                {review()},
-                                detail,
-                                log});
-        }
-        if (!unavailable.isEmpty())
-            m_found.append({u"drift.unchecked"_s,
-                            Level::Warning,
-                            {},
-                            tr("The check for drift is incomplete: %1")
-                                .arg(withoutCodeMarks(unavailable.first().section(u'\n', 0, 0))),
-                            {{Fix::CheckDrift, tr("Try again")}},
-                            {},
-                            log});
-    }
-
     void addPeople()
     {
-        const QStringList keyless = namesOf([](const DeployedRow &row) {
-            return row.isPerson() && row.isDeclared && !row.hasKey && !row.logins.isEmpty();
-        });
+        QStringList keyless;
+        QStringList overstaying;
+        for (const PersonRow &person : m_people) {
+            if (person.lacksKey && std::ranges::any_of(person.accounts, &PersonRow::Account::isDeployed))
+                keyless.append(person.name);
+            if (!person.unenforced.isEmpty() && person.lastDay.isValid() &&
+                person.lastDay < m_facts.now.date())
+                overstaying.append(person.name);
+        }
+        if (!overstaying.isEmpty())
+            m_found.append({.id = u"user.not-ended"_s,
+                            .item = {u"users"_s, overstaying.first()},
+                            .text = tr("The last day of %1 has passed, but not every instance has been told.")
+                                        .arg(OverviewText::some(overstaying)),
+                            .buttons = {review(), {Fix::ShowPeople, tr("Show them")}},
+                            .brief = tr("past their last day"),
+                            .others = overstaying.sliced(1)});
         if (!keyless.isEmpty() && !m_facts.isSandbox) // nobody can log in there
-            m_found.append({u"user.keyless"_s,
-                            Level::Warning,
-                            {u"users"_s, keyless.first()},
-                            tr("There is no SSH key for %1, who cannot log in without one.")
-                                .arg(OverviewText::some(keyless)),
-                            {{Fix::EditField, tr("Add a key"), u"public_keys"_s}},
-                            {},
-                            {},
-                            {},
-                            {},
-                            keyless.sliced(1)});
+            m_found.append(
+                {.id = u"user.keyless"_s,
+                 .item = {u"users"_s, keyless.first()},
+                 .text = tr("There is no SSH key for %1, who cannot log in without one.")
+                             .arg(OverviewText::some(keyless)),
+                 .buttons = {keyless.size() == 1 ? Button{Fix::EditField, tr("Add a key"), u"public_keys"_s}
+                                                 : Button{Fix::ShowPeople, tr("Show them")},
+                             {Fix::ImportList, tr("Import a list with keys…")}},
+                 .brief = tr("without a key"),
+                 .others = keyless.sliced(1)});
         const QStringList revoked = namesOf([](const DeployedRow &row) {
             return row.isPerson() && std::ranges::any_of(row.pending, [&](const events::PendingItem &item) {
                        return item.access.contains(
@@ -382,23 +384,25 @@ private:
 
     void addSilentInstances()
     {
+        QStringList names;
         QStringList causes;
         for (const DeployedRow &row : m_rows) {
-            if (!row.loginsProblem.isEmpty())
-                causes.append(row.item.name + u": "_s + row.loginsProblem);
+            if (!row.canReport || row.loginsProblem.isEmpty())
+                continue;
+            names.append(row.item.name);
+            causes.append(row.item.name + u": "_s + row.loginsProblem);
         }
-        const QStringList names =
-            namesOf([](const DeployedRow &row) { return !row.loginsProblem.isEmpty(); });
         if (!names.isEmpty())
             m_found.append(
-                {u"report.unread"_s,
-                 Level::Unchecked,
-                 {},
-                 tr("There is no new report from %1, so logins, disk space and updates were not checked.")
-                     .arg(OverviewText::some(names)),
-                 {tryAgain()},
-                 {},
-                 causes.join(u'\n')});
+                {.id = u"report.unread"_s,
+                 .level = Level::Unchecked,
+                 .item = {aws::instancesKind, names.first()},
+                 .text =
+                     tr("There is no new report from %1, so logins, disk space and updates were not checked.")
+                         .arg(OverviewText::some(names)),
+                 .buttons = {tryAgain()},
+                 .log = causes.join(u'\n'),
+                 .others = names.sliced(1)});
     }
 
     void addLimits()
@@ -431,6 +435,7 @@ private:
     const Facts &m_facts;
     const operations::DeploymentStatus &m_status;
     const QList<DeployedRow> &m_rows;
+    const QList<PersonRow> &m_people;
     QList<Attention> m_found;
 };
 
@@ -453,9 +458,10 @@ QJsonObject Attention::toJson() const
     return json;
 }
 
-QList<Attention> findAttention(const Facts &facts, const QList<DeployedRow> &rows)
+QList<Attention> findAttention(const Facts &facts, const QList<DeployedRow> &rows,
+                               const QList<PersonRow> &people)
 {
-    return AttentionFinder(facts, rows).run();
+    return AttentionFinder(facts, rows, people).run();
 }
 
 } // namespace csis::overview

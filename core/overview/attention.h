@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/overview/deployedrows.h"
+#include "core/overview/peoplerows.h"
 
 namespace csis::overview {
 
@@ -19,7 +19,6 @@ struct Attention
         SignIn,
         StartSandbox,
         Refresh,
-        CheckDrift,
         GetChanges,
         Sync,
         SetValue,
@@ -32,6 +31,12 @@ struct Attention
         UpgradeImage,
         DeleteSnapshots,
         ShowPermission,
+        Start,
+        Replace,
+        ShowItem,
+        ShowCost,
+        ShowPeople,
+        ImportList,
     };
 
     struct Button
@@ -40,6 +45,7 @@ struct Attention
         QString title;
         QString key = {}; ///< this and the next: of the item's entry
         QString value = {};
+        QString remains = {}; ///< what is left to do, if this does not resolve the entry
 
         bool operator==(const Button &) const = default;
     };
@@ -54,10 +60,15 @@ struct Attention
     QStringList snapshots = {};        ///< that its button deletes
     std::optional<double> saving = {}; ///< the most that advice can save in a month, in US dollars
     QStringList others = {};           ///< the names of more items with the same problem as `item`
+    QStringList hosts = {};            ///< the instances that a storage's problem affects
 
     bool isAbout(const model::ItemRef &one) const
     {
         return item == one || (item.kind == one.kind && others.contains(one.name));
+    }
+    bool affects(const model::ItemRef &one) const
+    {
+        return isAbout(one) || (one.kind == u"instances" && hosts.contains(one.name));
     }
     QStringList names() const { return QStringList{item.name} + others; }
     bool isProblem() const { return level <= Level::Warning; }
@@ -68,7 +79,8 @@ struct Attention
     bool operator==(const Attention &) const = default;
 };
 
-/// Everything but the advice.
-QList<Attention> findAttention(const Facts &facts, const QList<DeployedRow> &rows);
+/// Everything but the budget and the advice.
+QList<Attention> findAttention(const Facts &facts, const QList<DeployedRow> &rows,
+                               const QList<PersonRow> &people);
 
 } // namespace csis::overview

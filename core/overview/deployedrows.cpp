@@ -3,6 +3,7 @@
 #include "core/overview/deployedrows.h"
 
 #include "core/aws/imageage.h"
+#include "core/aws/place.h"
 #include "core/aws/recordedsettings.h"
 #include "core/cost/estimate.h"
 #include "core/lifecycle/moves.h"
@@ -24,7 +25,7 @@ public:
     explicit RowBuilder(const Facts &facts)
         : m_facts(facts), m_project(facts.project()),
           m_meta(lifecycle::withDeclaredMoves(m_project, facts.meta)), m_resources(m_meta),
-          m_status(facts.status)
+          m_status(facts.status), m_drift(facts.allDrift())
     {
     }
 
@@ -86,13 +87,22 @@ private:
         model::InstanceOptions applied;
         recorded.readInto(applied);
         row.size = applied.machineType;
-        row.schedule = applied.schedule;
+        row.root = record.root;
+        row.hasLostSchedule = std::ranges::any_of(m_drift, [&](const operations::Drift &one) {
+            return one.name == name && one.resource.contains(".aws_scheduler_schedule."_L1);
+        });
+        if (!row.hasLostSchedule)
+            row.schedule = applied.schedule;
+        const model::Builder *builder = m_project.builder(config::BuilderClass::Instance, record.root);
+        const model::AwsRuntime *runtime = builder ? aws::runtimeOf(m_project, *builder) : nullptr;
+        row.canReport =
+            !m_facts.isSandbox && row.isDeclared && runtime && !runtime->sessionMechanism.isEmpty();
         row.idleMinutes = applied.idleMinutes;
         row.hasUpdates = applied.securityUpdates;
         row.imageMonths = aws::imageMonths(m_meta, m_meta.launchParams.value(name).build, m_facts.now);
         row.areSettingsKnown = !recorded.value(u"schedule.time_zone"_s).isEmpty();
         row.id = meta::instanceId(m_meta, name);
-        if (!operations::hasLostAddress(m_facts.status.drift, name))
+        if (!operations::hasLostAddress(m_drift, name))
             row.ssh = aws::SshEndpoint::recorded(name, record);
         row.formerName = record.movedFrom.value(0);
         row.gibibytes = applied.rootVolumeSize.value_or(0);
@@ -252,6 +262,7 @@ private:
     const meta::MetaState m_meta;
     const meta::Resources m_resources;
     const operations::DeploymentStatus &m_status;
+    const QList<operations::Drift> m_drift;
     QMap<QString, DeployedRow> m_instances;
     QMap<QString, DeployedRow> m_storages;
     QMap<QString, DeployedRow> m_people;

@@ -54,6 +54,9 @@ struct DeployedRow
     std::optional<cost::ItemCost> monthly;
     std::optional<double> hourly;   ///< of an instance while it runs
     std::optional<ItemUsage> usage; ///< nothing until it has been read
+    QString root;                   ///< the root module that an instance was applied in
+    bool hasLostSchedule = false;   ///< it was deleted or changed in AWS, so `schedule` is empty
+    bool canReport = false;         ///< an instance can be asked for its report
 
     bool isInstance() const { return isDeployed && type == QLatin1StringView("instance"); }
     bool isVolume() const { return isDeployed && type == QLatin1StringView("ebs"); }
@@ -65,6 +68,11 @@ struct DeployedRow
     std::optional<int> percentUsed() const
     {
         return disk && disk->total > 0 ? std::optional(int(100 * disk->used / disk->total)) : std::nullopt;
+    }
+    /// The change of this key that waits for an apply, or null.
+    const SettingChange *pendingValue(const QString &key) const
+    {
+        return pending.isEmpty() ? nullptr : pending.first().setting(key);
     }
     bool isPerson() const { return type == QLatin1StringView("user"); }
 };

@@ -14,12 +14,24 @@ DriftCheck DriftCheck::fromOutput(const QByteArray &json, const QString &errorOu
     DriftCheck check{time,
                      {},
                      report["unavailable"_L1].toVariant().toStringList(),
-                     (errorOutput + u'\n' + QString::fromUtf8(json)).trimmed()};
+                     (errorOutput + u'\n' + QString::fromUtf8(json)).trimmed(),
+                     report["not_compared"_L1].toVariant().toStringList(),
+                     report["needs_apply"_L1].toBool()};
     if (!report["drift"_L1].isArray())
         check.unavailable.append(report["text"_L1].toString(errorOutput));
     for (const QJsonValue one : report["drift"_L1].toArray())
         check.drift.append(operations::Drift::fromJson(one));
     return check;
+}
+
+QList<operations::Drift> Facts::allDrift() const
+{
+    QList<operations::Drift> all = drift ? drift->drift : QList<operations::Drift>();
+    for (const operations::Drift &one : status.drift) {
+        if (!all.contains(one))
+            all.append(one);
+    }
+    return all;
 }
 
 void Facts::setProject(const rules::Verdict &verdict)

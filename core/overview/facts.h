@@ -17,6 +17,8 @@ struct DriftCheck
     QList<operations::Drift> drift;
     QStringList unavailable; ///< what could not be compared, and why
     QString log;
+    QStringList notCompared = {}; ///< what no check can compare, such as encrypted values
+    bool needsApply = false;      ///< the last apply did not record what to compare with
 
     /// A command that printed no report has compared nothing.
     static DriftCheck fromOutput(const QByteArray &json, const QString &errorOutput, const QDateTime &time);
@@ -41,7 +43,12 @@ struct Facts
     QStringList dismissed = {}; ///< see Attention::key()
     int errors = 0;             ///< of the validation
     bool isCommitted = false;   ///< git has the project as it is
+    bool isRunActive = false;   ///< what it has recorded so far is no failure
+    bool isChecking = false;    ///< answers are on their way
+    int failedCommands = 0;     ///< of Studio, by cause
 
+    /// What the status and the check for drift have found.
+    QList<operations::Drift> allDrift() const;
     void setProject(const rules::Verdict &verdict);
     /// The configuration without decrypted values, or an empty one.
     const config::Configuration &project() const;

@@ -60,7 +60,7 @@ std::optional<Attention> memoryShortage(const Facts &facts, const DeployedRow &r
                      HealthText::tr("%1 ran out of memory on %2, and its program “%3” was ended.")
                          .arg(row.item.name, QLocale().toString(time.toLocalTime(), QLocale::ShortFormat),
                               memory->program),
-                     {editOrReview(row, edit, !row.pending.isEmpty() && row.pending.first().setting(key))},
+                     {editOrReview(row, edit, row.pendingValue(key) != nullptr)},
                      HealthText::tr("ran out of memory")};
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/remedies.h"
 #include "core/cost/costtext.h"
+#include "core/model/timetable.h"
 #include "core/pending/changetext.h"
 #include "core/pending/rowtext.h"
 
@@ -28,20 +29,16 @@ QString OverviewText::totals(const Summary &summary)
     if (hourly)
         parts << tr("%1 an hour now").arg(cost::CostText::money(*hourly));
     if (summary.facts.usage.read.isValid())
-        parts << soFar(summary.facts.usage);
+        parts << soFar(summary.outlook);
     return parts.join(u" · "_s);
 }
 
-QString OverviewText::soFar(const UsageReport &usage)
+QString OverviewText::soFar(const CostOutlook &outlook)
 {
-    const QStringList unknown = usage.unknownNames();
-    if (unknown.isEmpty())
-        return tr("about %1 so far this month").arg(roughly(usage.knownCost()));
-    const bool knowsAnInstance =
-        std::ranges::any_of(usage.items, [](const ItemUsage &one) { return one.hours && one.cost; });
-    return knowsAnInstance
-               ? tr("about %1 so far this month, without %2").arg(roughly(usage.knownCost()), some(unknown))
-               : tr("cost so far unknown");
+    if (!outlook.soFar)
+        return tr("cost so far unknown");
+    return (outlook.isPartial ? tr("at least %1 so far this month") : tr("about %1 so far this month"))
+        .arg(roughly(*outlook.soFar));
 }
 
 QString OverviewText::type(const DeployedRow &row)
@@ -78,6 +75,8 @@ QString OverviewText::stopping(const DeployedRow &row, const QDateTime &now)
     const QDateTime stop = row.schedule ? nextStop(*row.schedule, now) : QDateTime();
     if (stop.isValid())
         return (row.idleMinutes > 0 ? tr("stops when idle, or %1") : tr("stops %1")).arg(when(stop, now));
+    if (row.hasLostSchedule)
+        return tr("its schedule was changed in AWS");
     if (row.idleMinutes > 0)
         return tr("stops after %1 idle minutes").arg(row.idleMinutes);
     return row.areSettingsKnown ? tr("does not stop by itself") : tr("schedule not recorded");
@@ -102,6 +101,17 @@ QString OverviewText::ssh(const DeployedRow &row)
     const QString ranges = pending::ChangeText::ranges(listValue(row.ssh->ranges));
     return row.ssh->address.isEmpty() ? tr("SSH is open to %1, but it has no fixed address yet.").arg(ranges)
                                       : tr("SSH is open to %1 at %2.").arg(ranges, row.ssh->address);
+}
+
+QString OverviewText::space(const DeployedRow &row)
+{
+    constexpr double bytesPerGiB = 1 << 30;
+    if (row.disk && row.percentUsed() && row.type != "efs"_L1)
+        return tr("%1 of %2 GiB")
+            .arg(qRound(double(row.disk->used) / bytesPerGiB))
+            .arg(qRound(double(row.disk->total) / bytesPerGiB));
+    return row.usage && row.usage->storedBytes ? QLocale().formattedDataSize(*row.usage->storedBytes, 1)
+                                               : QString();
 }
 
 QString OverviewText::backup(const DeployedRow &row, const QDateTime &now)

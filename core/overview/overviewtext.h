@@ -16,7 +16,7 @@ class OverviewText
 public:
     /// As in "2 of 3 running · $1.10 an hour now · about $212 so far this month".
     static QString totals(const Summary &summary);
-    static QString soFar(const UsageReport &usage);
+    static QString soFar(const CostOutlook &outlook);
 
     static QString type(const DeployedRow &row);
     /// As in "up 6 hours". Empty unless the instance runs.
@@ -27,6 +27,8 @@ public:
     static QString logins(const DeployedRow &row, const QDateTime &now);
     /// Who can reach its SSH port, and where. Empty if the port is closed.
     static QString ssh(const DeployedRow &row);
+    /// As in "470 of 500 GiB". Empty if nothing has reported it.
+    static QString space(const DeployedRow &row);
     static QString backup(const DeployedRow &row, const QDateTime &now);
     /// What an apply would do to the item. Empty if nothing.
     static QString pending(const DeployedRow &row);

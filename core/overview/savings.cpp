@@ -6,6 +6,7 @@
 #include "core/aws/place.h"
 #include "core/cost/instancetypes.h"
 #include "core/overview/overviewtext.h"
+#include "core/overview/usageestimator.h"
 
 #include <QCoreApplication>
 
@@ -97,11 +98,19 @@ private:
             }))
             return;
         const QString saving = OverviewText::roughly(row.monthly->monthly);
+        QString text = tr("No instance has used %1 for %2 days. Archiving it would save up to %3 a month.")
+                           .arg(row.item.name, QString::number(observedDays), saving);
+        const std::optional<double> rate =
+            pricesFor(m_facts.configuration ? *m_facts.configuration : m_project, m_facts.meta,
+                      m_facts.prices, row.item)
+                .rate(cost::Meter::Snapshot);
+        text += u' ' + (rate && row.gibibytes > 0
+                            ? tr("A snapshot then keeps its data, and costs up to %1 a month.")
+                                  .arg(OverviewText::roughly(*rate * row.gibibytes))
+                            : tr("A snapshot then keeps its data, and is billed by its size."));
         add({.id = u"saving.archive"_s,
              .item = row.item,
-             .text = tr("No instance has used %1 for %2 days. Archiving it keeps its data, and would save up "
-                        "to %3 a month.")
-                         .arg(row.item.name, QString::number(observedDays), saving),
+             .text = text,
              .buttons = {{Attention::Fix::Archive, tr("Archive…")}},
              .brief = tr("unused: archiving would save up to %1 a month").arg(saving)},
             row.monthly->monthly);

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/overview/summary.h"
 
+#include "core/overview/budgetattention.h"
+#include "core/overview/grouping.h"
 #include "core/overview/savings.h"
-
-#include <QTimeZone>
 
 #include <algorithm>
 #include <cmath>
@@ -43,11 +43,6 @@ Totals totalsOf(const QList<DeployedRow> &rows)
     return totals;
 }
 
-QTime timeOfDay(const QString &text)
-{
-    return {text.section(u':', 0, 0).toInt(), text.section(u':', 1).toInt()};
-}
-
 } // namespace
 
 QJsonObject Totals::toJson() const
@@ -72,33 +67,34 @@ const Attention *Summary::attentionOf(const model::ItemRef &item) const
     return found == attention.end() ? nullptr : &*found;
 }
 
+Condition::State Summary::stateOf(const DeployedRow &row) const
+{
+    using enum Condition::State;
+    const auto found =
+        std::ranges::find_if(attention, [&](const Attention &one) { return one.affects(row.item); });
+    if (found != attention.end() && found->isProblem())
+        return found->level == Attention::Level::Error ? Error : Warning;
+    const bool lacksReport =
+        row.state == "running"_L1 && row.canReport && !Condition::hasRecentReport(facts, row);
+    const bool isKnown = !row.state.isEmpty() && row.state != "unknown"_L1;
+    return isKnown && !lacksReport && condition.checked.contains(Condition::Check::Settings) ? Ok : Unchecked;
+}
+
 Summary summarize(Facts facts)
 {
     Summary summary{std::move(facts)};
     summary.rows = deployedRows(summary.facts);
     summary.totals = totalsOf(summary.rows);
-    summary.attention = findAttention(summary.facts, summary.rows) + findSavings(summary.facts, summary.rows);
+    summary.people = peopleRows(summary.facts, summary.rows);
+    summary.outlook = costOutlook(summary.facts, summary.rows);
+    summary.attention = findAttention(summary.facts, summary.rows, summary.people) +
+                        findBudgetProblems(summary.facts, summary.outlook) +
+                        findSavings(summary.facts, summary.rows);
     std::ranges::stable_sort(summary.attention, {}, &Attention::level);
+    summary.lines = groupedByKind(summary.attention);
+    summary.condition = Condition::of(summary.facts, summary.rows, summary.lines, summary.outlook);
     summary.switchSteps = switchSteps(summary.facts);
     return summary;
-}
-
-QDateTime nextStop(const model::Schedule &schedule, const QDateTime &now)
-{
-    const QTimeZone zone(schedule.timeZone.toUtf8());
-    if (schedule.stop.isEmpty() || !zone.isValid())
-        return {};
-    const QTime time = timeOfDay(schedule.stop);
-    // A stop after midnight belongs to the day of its start.
-    const int daysLater = !schedule.start.isEmpty() && time < timeOfDay(schedule.start) ? 1 : 0;
-    const QStringList &week = model::weekdays();
-    for (int days = -1; days <= week.size(); ++days) {
-        const QDate day = now.toTimeZone(zone).date().addDays(days);
-        QDateTime stop(day.addDays(daysLater), time, zone);
-        if (stop > now && (schedule.days.isEmpty() || schedule.days.contains(week.at(day.dayOfWeek() - 1))))
-            return stop;
-    }
-    return {};
 }
 
 } // namespace csis::overview

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/overview/attention.h"
+#include "core/overview/condition.h"
 #include "core/overview/pythonswitch.h"
 
 namespace csis::overview {
@@ -26,11 +26,17 @@ struct Summary
     QList<DeployedRow> rows = {};
     Totals totals = {};
     QList<Attention> attention = {}; ///< the most serious first
+    QList<Attention> lines = {};     ///< the same, with those of one kind in one line
     QList<SwitchStep> switchSteps = {};
+    QList<PersonRow> people = {};
+    CostOutlook outlook = {};
+    Condition condition = {};
 
     const DeployedRow *row(const model::ItemRef &item) const;
     /// The most serious entry about an item, or null.
     const Attention *attentionOf(const model::ItemRef &item) const;
+    /// The part of `condition` that concerns one row.
+    Condition::State stateOf(const DeployedRow &row) const;
     /// Whether the rows show what AWS has answered in this session.
     bool isChecked() const { return facts.status.read.isValid() && !facts.isStale; }
 };
@@ -38,8 +44,5 @@ struct Summary
 using SummaryPtr = std::shared_ptr<const Summary>;
 
 Summary summarize(Facts facts);
-
-/// When a schedule next stops its instance. Invalid if it never does.
-QDateTime nextStop(const model::Schedule &schedule, const QDateTime &now);
 
 } // namespace csis::overview

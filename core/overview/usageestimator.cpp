@@ -7,13 +7,13 @@
 #include "core/aws/recordedsettings.h"
 #include "core/aws/removalrecords.h"
 #include "core/cost/instancetypes.h"
-#include "core/cost/products.h"
 #include "core/lifecycle/removals.h"
 #include "core/lifecycle/sharedrecords.h"
 #include "core/meta/applied.h"
 #include "core/meta/resources.h"
 
 #include <algorithm>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -33,19 +33,16 @@ bool isBusyHour(const HourOfUse &use, const QString &type)
     return !hardware || hardware->cpus == 0 || use.peakCpu / 100 * hardware->cpus >= busyCores;
 }
 
-// What is billed whether or not an instance runs. Nothing if a part of it has no price.
-std::optional<double> monthlyAtRest(const cost::ItemCost &item)
+bool isBilledAtRest(cost::Meter meter)
 {
-    double sum = 0;
-    for (const cost::CostLine &line : item.lines) {
-        if (line.meter != cost::Meter::Volume && line.meter != cost::Meter::Iops &&
-            line.meter != cost::Meter::Throughput && line.meter != cost::Meter::FixedAddress)
-            continue;
-        if (!line.rate)
-            return std::nullopt;
-        sum += line.monthly().value_or(0);
-    }
-    return sum;
+    return meter == cost::Meter::Volume || meter == cost::Meter::Iops || meter == cost::Meter::Throughput ||
+           meter == cost::Meter::FixedAddress;
+}
+
+bool hasPublicAddress(const cost::ItemCost *applied)
+{
+    return applied &&
+           std::ranges::contains(applied->lines, cost::Meter::PublicAddress, &cost::CostLine::meter);
 }
 
 void addIfKnown(std::optional<double> &sum, std::optional<double> rate, double quantity)
@@ -88,7 +85,7 @@ std::optional<double> hourlyRate(const cost::PriceTable &table, const QString &t
                                  const cost::ItemCost *applied)
 {
     std::optional<double> rate = table.rate(cost::Meter::Instance, type);
-    if (applied && std::ranges::contains(applied->lines, cost::Meter::PublicAddress, &cost::CostLine::meter))
+    if (hasPublicAddress(applied))
         addIfKnown(rate, table.rate(cost::Meter::PublicAddress), 1);
     return rate;
 }
@@ -110,9 +107,10 @@ QString UsageEstimator::Generation::burstableFamily() const
 
 UsageEstimator::UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
                                cost::PriceBook prices, const operations::DeploymentStatus &status,
-                               QDateTime now, const QStringList &names)
-    : m_configuration(configuration), m_meta(meta), m_prices(std::move(prices)),
-      m_instances(status.instances), m_now(std::move(now))
+                               BillingMonth month, const QStringList &names)
+    : m_configuration(configuration), m_meta(meta), m_withAllVolumes(meta), m_inAws(status.inAws),
+      m_prices(std::move(prices)), m_instances(status.instances), m_month(std::move(month)),
+      m_now(m_month.end())
 {
     const auto isAsked = [&](const QString &name) { return names.isEmpty() || names.contains(name); };
     QList<model::ItemRef> items;
@@ -130,22 +128,20 @@ UsageEstimator::UsageEstimator(const config::Configuration &configuration, const
         for (const meta::LaunchMount &mount : launch.launched ? launch.mounts : QList<meta::LaunchMount>())
             mounted.insert(mount.storage);
     }
-    // A volume that is gone has the price that it had.
-    meta::MetaState withAllVolumes = meta;
     const meta::Resources resources(meta);
     for (const auto &[name, storage] : meta.storageState.asKeyValueRange()) {
         const Lifetime lifetime = lifetimeOf(storage);
-        if (!isAsked(name) || (!lifetime.exists && lifetime.share <= 0))
+        if (!isAsked(name) || lifetime.spans.isEmpty())
             continue;
         m_storages.insert(name, lifetime);
         if (!isVolume(storage))
             continue;
         items.append({aws::storagesKind, name});
-        withAllVolumes.storageState[name].state = u"active"_s;
-        if (storage.state == "active"_L1 && !mounted.contains(name))
+        m_withAllVolumes.storageState[name].state = u"active"_s;
+        if (!m_month.isEarlier() && storage.state == "active"_L1 && !mounted.contains(name))
             m_unmounted.insert(name, resources.find(aws::storagesKind, name).id);
     }
-    m_applied = cost::estimateApplied(configuration, withAllVolumes, m_prices, items, {status.inAws});
+    m_applied = cost::estimateApplied(configuration, m_withAllVolumes, m_prices, items, {m_inAws});
 }
 
 QList<UsageEstimator::Generation> UsageEstimator::generationsOf(const QString &name) const
@@ -168,12 +164,15 @@ QList<UsageEstimator::Generation> UsageEstimator::generationsOf(const QString &n
         }
         return generation;
     };
+    const auto isLater = [this](const yaml::Record &one) {
+        return m_month.isEarlier() && recordedTime(one[u"opened_at"_s]) > m_now;
+    };
     QList<Generation> found;
     for (const yaml::Record &one : history) {
-        if (recordedTime(one[u"closed_at"_s]) > startOfHour(firstNeededHour(m_now)))
+        if (recordedTime(one[u"closed_at"_s]) > startOfHour(firstNeededHour(m_now)) && !isLater(one))
             found.append(read(one));
     }
-    if (!m_meta.launchParams.value(name).launched)
+    if (!m_meta.launchParams.value(name).launched || isLater(entry[u"current"_s]))
         return found;
     Generation &current = found.emplace_back(read(entry[u"current"_s]));
     const auto live = std::ranges::find(m_instances, name, &operations::InstanceStatus::name);
@@ -202,7 +201,7 @@ QMap<Metric, model::ItemRef> UsageEstimator::neededMetrics() const
     for (const auto &[name, id] : m_unmounted.asKeyValueRange())
         needed.insert({id, cost::Meter::Volume}, {aws::storagesKind, name});
     for (const QString &name : m_storages.keys()) {
-        for (const Metric &metric : sizeMetrics(name))
+        for (const Metric &metric : sizeMetricsOf(name))
             needed.insert(metric, {aws::storagesKind, name});
     }
     needed.removeIf([](const auto &entry) { return entry.key().id.isEmpty(); });
@@ -248,12 +247,51 @@ std::optional<QMap<qint64, double>> UsageEstimator::runningHours(const Generatio
     return hours;
 }
 
-double UsageEstimator::shareOfMonth(const QDateTime &from, const QDateTime &until) const
+// An apply that has grown a volume, or changed its type or speed, has recorded what it was before.
+void UsageEstimator::chargeAtRest(ItemUsage &usage, const model::ItemRef &item, BillingMonth::Span span) const
 {
-    const QDateTime start = startOfMonth(m_now);
-    const qint64 seconds = (from.isValid() ? std::max(from, start) : start)
-                               .secsTo(until.isValid() ? std::min(until, m_now) : m_now);
-    return double(std::max<qint64>(seconds, 0)) / double(start.secsTo(start.addMonths(1)));
+    const auto charge = [&](const cost::ItemCost *applied, const BillingMonth::Span &part) {
+        cost::CostLine assumed =
+            item.kind == aws::instancesKind ? cost::rootVolumeLine(0) : cost::CostLine{cost::Meter::Volume};
+        assumed.rate =
+            pricesFor(m_configuration, m_meta, m_prices, item).rate(assumed.meter, assumed.variant);
+        for (const cost::CostLine &line : applied ? applied->lines : QList{assumed}) {
+            if (isBilledAtRest(line.meter))
+                m_month.charge(usage, line.meter,
+                               line.rate ? std::optional(line.monthly().value_or(0)) : std::nullopt, part);
+        }
+    };
+    const aws::RecordedSettings recorded(meta::Resources(m_meta).find(item.kind, item.name),
+                                         m_configuration.opened.get());
+    const QList<meta::FormerSetting> &former = recorded.record().formerSettings;
+    for (qsizetype next = 0; next < former.size(); ++next) {
+        const QDateTime changed = QDateTime::fromString(former[next].until, Qt::ISODate);
+        if (!changed.isValid() || changed <= std::max(span.from, m_month.start()))
+            continue;
+        QMap<QString, QString> settings = m_inAws.value(item);
+        settings.insert(u"volume_type"_s, settings.value(u"volume_type"_s, recorded.value(u"volume_type"_s)));
+        for (const meta::FormerSetting &one : former.mid(next) | std::views::reverse)
+            settings.insert(one.key, one.value);
+        const cost::Estimate then =
+            cost::estimateApplied(m_configuration, m_withAllVolumes, m_prices, {item}, {{{item, settings}}});
+        charge(then.find(item), {span.from, span.until.isValid() ? std::min(changed, span.until) : changed});
+        span.from = changed;
+    }
+    charge(m_applied.find(item), span);
+}
+
+void UsageEstimator::addRecentUse(ItemUsage &usage, const QList<Generation> &generations,
+                                  const Metrics &metrics) const
+{
+    constexpr int recentDays = 7;
+    const QDateTime first =
+        std::max(startOfHour(hourOf(m_now.addDays(-recentDays))), generations.first().opened);
+    usage.recentSpan = std::max(double(first.secsTo(m_now)) / secondsPerHour, 0.0);
+    for (const Generation &generation : generations) {
+        const auto running = runningHours(generation, metrics).value_or(QMap<qint64, double>());
+        for (auto hour = running.lowerBound(hourOf(first)); hour != running.cend(); ++hour)
+            usage.recentHours += *hour;
+    }
 }
 
 ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metrics) const
@@ -261,18 +299,17 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
     const model::ItemRef item{aws::instancesKind, name};
     const cost::PriceTable &table = pricesFor(m_configuration, m_meta, m_prices, item);
     const cost::ItemCost *applied = m_applied.find(item);
-    cost::CostLine assumedRoot = cost::rootVolumeLine(0);
-    assumedRoot.rate = table.rate(assumedRoot.meter, assumedRoot.variant);
     const qint64 firstOfMonth = hourOf(startOfMonth(m_now));
     const qint64 firstObserved = hourOf(m_now.toUTC().addDays(-observedDays));
     ItemUsage usage{.hours = 0, .cost = 0};
     for (const Generation &generation : m_generations.value(name)) {
-        addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : assumedRoot.monthly(),
-                   shareOfMonth(generation.opened, generation.closed));
+        chargeAtRest(usage, item, {generation.opened, generation.closed});
         const auto running = runningHours(generation, metrics);
         if (!running) {
-            if (!generation.closed.isValid() || generation.closed > startOfMonth(m_now))
-                usage.hours = usage.cost = std::nullopt;
+            if (!generation.closed.isValid() || generation.closed > startOfMonth(m_now)) {
+                usage.hours.reset();
+                usage.forgetCost();
+            }
             continue;
         }
         const HourlyUse measured = metrics.value({generation.id});
@@ -282,7 +319,11 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
             const std::optional<double> rate = hourlyRate(table, type, applied);
             if (hour >= firstOfMonth) {
                 addIfKnown(usage.hours, 1, part);
-                addIfKnown(usage.cost, rate, part);
+                const QDate day = startOfHour(hour).date();
+                usage.charge(cost::Meter::Instance, day, table.rate(cost::Meter::Instance, type), part);
+                if (hasPublicAddress(applied))
+                    usage.charge(cost::Meter::PublicAddress, day, table.rate(cost::Meter::PublicAddress),
+                                 part);
             }
             const auto use = measured.constFind(hour);
             if (hour < firstObserved || use == measured.cend())
@@ -298,6 +339,7 @@ ItemUsage UsageEstimator::instanceUsage(const QString &name, const Metrics &metr
         }
     }
     addCpuCredits(usage, name, metrics);
+    addRecentUse(usage, m_generations.value(name), metrics);
     return usage;
 }
 
@@ -316,12 +358,13 @@ void UsageEstimator::addCpuCredits(ItemUsage &usage, const QString &name, const 
         if (!family.isEmpty() && (!metrics.contains(metric) || !runningHours(generation, metrics))) {
             observed.reset();
             if (!generation.closed.isValid() || generation.closed > startOfMonth(m_now))
-                usage.cost.reset();
+                usage.forgetCost();
         }
         const HourlyUse charged = metrics.value(metric);
         for (const auto &[hour, use] : charged.asKeyValueRange()) {
             if (use.amount > 0 && startOfHour(hour) >= startOfMonth(m_now))
-                addIfKnown(usage.cost, table.rate(metric.meter, family), use.amount / minutesPerHour);
+                usage.charge(metric.meter, startOfHour(hour).date(), table.rate(metric.meter, family),
+                             use.amount / minutesPerHour);
             if (hour > firstObserved)
                 addIfKnown(observed, 1, use.amount / minutesPerHour);
         }
@@ -337,6 +380,8 @@ void UsageEstimator::addCpuCredits(ItemUsage &usage, const QString &name, const 
             *observed / double(std::max(hourOf(m_now) - first, shortestObservation)) * cost::hoursPerMonth;
     else
         line.purpose = cost::CostLine::Purpose::Unmeasured;
+    if (!generations.last().closed.isValid())
+        usage.monthlyAtRest += line.quantity.value_or(0) * table.rate(line.meter, family).value_or(0);
 }
 
 UsageEstimator::Lifetime UsageEstimator::lifetimeOf(const meta::StorageRecord &storage) const
@@ -345,22 +390,25 @@ UsageEstimator::Lifetime UsageEstimator::lifetimeOf(const meta::StorageRecord &s
     life.exists = storage.history.isEmpty() ? storage.state == "active"_L1
                                             : storage.history.first().from == u"active"_s;
     for (const meta::StorageTransition &change : storage.history) {
-        if (life.exists)
-            life.share += shareOfMonth(life.since, timeOfRun(change.run));
-        life.since = timeOfRun(change.run);
+        const QDateTime time = timeOfRun(change.run);
+        if (m_month.isEarlier() && time > m_now)
+            break;
+        if (life.exists && time.isValid() && !m_month.shares({life.since, time}).isEmpty())
+            life.spans.append({life.since, time});
+        life.since = time;
         life.exists = change.to == "active"_L1;
     }
     if (life.exists)
-        life.share += shareOfMonth(life.since, {});
+        life.spans.append({life.since});
     return life;
 }
 
 ItemUsage UsageEstimator::volumeUsage(const QString &name, const Metrics &metrics) const
 {
     const Lifetime life = m_storages.value(name);
-    const cost::ItemCost *applied = m_applied.find({aws::storagesKind, name});
     ItemUsage usage{.cost = 0};
-    addIfKnown(usage.cost, applied ? monthlyAtRest(*applied) : std::nullopt, life.share);
+    for (const BillingMonth::Span &span : life.spans)
+        chargeAtRest(usage, {aws::storagesKind, name}, span);
     const QDateTime firstObserved = m_now.addDays(-observedDays);
     const auto attached = metrics.constFind({m_unmounted.value(name), cost::Meter::Volume});
     usage.isUnused = attached != metrics.cend() && life.since.isValid() && life.since < firstObserved &&
@@ -368,8 +416,8 @@ ItemUsage UsageEstimator::volumeUsage(const QString &name, const Metrics &metric
     return usage;
 }
 
-// One for each storage class of a bucket or a file system.
-QList<Metric> UsageEstimator::sizeMetrics(const QString &name) const
+// Empty for a volume.
+QList<Metric> UsageEstimator::sizeMetricsOf(const QString &name) const
 {
     const meta::StorageRecord storage = m_meta.storageState.value(name);
     if (isVolume(storage))
@@ -379,54 +427,11 @@ QList<Metric> UsageEstimator::sizeMetrics(const QString &name) const
     const aws::RecordedSettings recorded(meta::Resources(m_meta).find(aws::storagesKind, name),
                                          m_configuration.opened.get());
     const QString id = meter == cost::Meter::Bucket ? recorded.value(u"bucket_name"_s) : recorded.record().id;
-    QList<Metric> metrics;
-    for (const cost::StorageClass &one : cost::storageClasses()) {
-        if (one.meter == meter)
-            metrics.append({id, meter, one.variant});
-    }
-    return metrics;
+    return sizeMetrics(id, meter);
 }
 
-ItemUsage UsageEstimator::storedDataUsage(const QString &name, const Metrics &metrics) const
-{
-    constexpr double gibibyte = 1 << 30;
-    const model::ItemRef item{aws::storagesKind, name};
-    const cost::PriceTable &table = pricesFor(m_configuration, m_meta, m_prices, item);
-    const Lifetime life = m_storages.value(name);
-    const QDateTime end = life.exists ? m_now : life.since;
-    const QList<Metric> classes = sizeMetrics(name);
-    const cost::Meter meter = classes.first().meter;
-    ItemUsage unknown{.measured = {{.meter = meter, .purpose = cost::CostLine::Purpose::Unmeasured}}};
-    ItemUsage usage{.cost = 0};
-    bool isReported = false;
-    for (const Metric &metric : classes) {
-        const auto sizes = metrics.constFind(metric);
-        if (sizes == metrics.cend())
-            return unknown;
-        isReported |= !sizes->isEmpty();
-        // A size holds until the next report. A class that has become empty gets no more reports.
-        for (auto report = sizes->cbegin(); report != sizes->cend(); ++report) {
-            const bool isLast = std::next(report) == sizes->cend();
-            const QDateTime from = startOfHour(report.key());
-            const QDateTime next = isLast ? end : startOfHour(std::next(report).key());
-            const bool holds = hourOf(next) - report.key() <= storageReportHours;
-            const double size = report->amount / gibibyte;
-            if (const double stored = size * shareOfMonth(from, holds ? next : from.addDays(1)); stored > 0)
-                addIfKnown(usage.cost, table.rate(meter, metric.storageClass), stored);
-            if (isLast && holds && size > 0)
-                usage.measured.append({meter, metric.storageClass, size});
-        }
-    }
-    // S3 reports nothing for an empty bucket, but also nothing at first for a new one.
-    const bool isNew = life.since.isValid() && hourOf(m_now) - hourOf(life.since) <= storageReportHours;
-    if (!isReported && (meter != cost::Meter::Bucket || isNew))
-        return unknown;
-    if (usage.measured.isEmpty())
-        usage.measured = {{meter, {}, 0}};
-    return usage;
-}
-
-QMap<model::ItemRef, ItemUsage> UsageEstimator::estimate(const Metrics &metrics) const
+QMap<model::ItemRef, ItemUsage> UsageEstimator::estimate(const Metrics &metrics,
+                                                         const PresentSizes &present) const
 {
     QMap<model::ItemRef, ItemUsage> items;
     for (const auto &[name, generations] : m_generations.asKeyValueRange()) {
@@ -434,10 +439,15 @@ QMap<model::ItemRef, ItemUsage> UsageEstimator::estimate(const Metrics &metrics)
             !deleted.isValid() || deleted > startOfMonth(m_now))
             items.insert({aws::instancesKind, name}, instanceUsage(name, metrics));
     }
-    for (const QString &name : m_storages.keys())
-        items.insert({aws::storagesKind, name}, isVolume(m_meta.storageState.value(name))
-                                                    ? volumeUsage(name, metrics)
-                                                    : storedDataUsage(name, metrics));
+    for (const auto &[name, life] : m_storages.asKeyValueRange()) {
+        const model::ItemRef item{aws::storagesKind, name};
+        const QList<Metric> classes = sizeMetricsOf(name);
+        items.insert(item, classes.isEmpty()
+                               ? volumeUsage(name, metrics)
+                               : m_month.storedData(classes, life.spans.last(),
+                                                    pricesFor(m_configuration, m_meta, m_prices, item),
+                                                    metrics, present));
+    }
     return items;
 }
 

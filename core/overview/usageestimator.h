@@ -6,26 +6,32 @@
 #include "core/cost/estimate.h"
 #include "core/meta/records.h"
 #include "core/operations/deployment.h"
-#include "core/overview/usage.h"
+#include "core/overview/billingmonth.h"
 
 namespace csis::overview {
 
-/// Estimates what the instances and storages have cost this month: running hours and CPU credits, volumes by
+/// Estimates what the instances and storages have cost in a month: running hours and CPU credits, volumes by
 /// their age, and buckets and file systems by what they have stored.
 class UsageEstimator
 {
 public:
-    /// Those that CloudWatch has answered for.
-    using Metrics = QMap<Metric, HourlyUse>;
+    using Metrics = MetricValues;
 
     /// `status` is what EC2 reports now. With `names`, only those items count.
     UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
-                   cost::PriceBook prices, const operations::DeploymentStatus &status, QDateTime now,
+                   cost::PriceBook prices, const operations::DeploymentStatus &status, BillingMonth month,
                    const QStringList &names = {});
+    /// For this month, until `now`.
+    UsageEstimator(const config::Configuration &configuration, const meta::MetaState &meta,
+                   cost::PriceBook prices, const operations::DeploymentStatus &status, const QDateTime &now,
+                   const QStringList &names = {})
+        : UsageEstimator(configuration, meta, std::move(prices), status, BillingMonth::until(now), names)
+    {
+    }
 
     /// Of the instances, those that they replaced, the volumes that are not mounted, and the other storages.
     QMap<Metric, model::ItemRef> neededMetrics() const;
-    QMap<model::ItemRef, ItemUsage> estimate(const Metrics &metrics) const;
+    QMap<model::ItemRef, ItemUsage> estimate(const Metrics &metrics, const PresentSizes &present = {}) const;
 
 private:
     /// One EC2 instance that had an item's name.
@@ -45,8 +51,8 @@ private:
     /// When a storage existed.
     struct Lifetime
     {
-        double share = 0; ///< of this month
-        QDateTime since;  ///< its last change of state; invalid if none is recorded
+        QList<BillingMonth::Span> spans; ///< those that reach into the month
+        QDateTime since;                 ///< its last change of state; invalid if none is recorded
         bool exists = false;
     };
 
@@ -58,15 +64,18 @@ private:
     void addCpuCredits(ItemUsage &usage, const QString &name, const Metrics &metrics) const;
     Lifetime lifetimeOf(const meta::StorageRecord &storage) const;
     ItemUsage volumeUsage(const QString &name, const Metrics &metrics) const;
-    QList<Metric> sizeMetrics(const QString &name) const;
-    ItemUsage storedDataUsage(const QString &name, const Metrics &metrics) const;
-    double shareOfMonth(const QDateTime &from, const QDateTime &until) const;
+    QList<Metric> sizeMetricsOf(const QString &name) const;
+    void chargeAtRest(ItemUsage &usage, const model::ItemRef &item, BillingMonth::Span span) const;
+    void addRecentUse(ItemUsage &usage, const QList<Generation> &generations, const Metrics &metrics) const;
 
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
+    meta::MetaState m_withAllVolumes; ///< a volume that is gone has the price that it had
+    cost::Reported::Settings m_inAws;
     cost::PriceBook m_prices;
     QList<operations::InstanceStatus> m_instances;
-    QDateTime m_now;
+    BillingMonth m_month;
+    QDateTime m_now; ///< the end of `m_month`
     QMap<QString, QList<Generation>> m_generations;
     QMap<QString, Lifetime> m_storages; ///< those that existed this month
     QMap<QString, QString> m_unmounted; ///< IDs by name

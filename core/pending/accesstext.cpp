@@ -27,8 +27,8 @@ struct AccessCause
 auto accessOrder(const AccessCause &cause)
 {
     using enum AccessChange::Kind;
-    constexpr std::array order{GainsSudo,   HasDocker, HasNoKey, LosesSudo,  LosesKey,
-                               LosesDocker, IsRenamed, GainsKey, LosesLogin, GainsLogin};
+    constexpr std::array order{GainsSudo,   HasDocker, LosesLastDay, HasNoKey,   LosesSudo,  LosesKey,
+                               LosesDocker, IsRenamed, GainsKey,     LosesLogin, GainsLogin, GetsLastDay};
     return std::tuple(!cause.change.wasRevoked, std::ranges::find(order, cause.change.kind) - order.begin(),
                       cause.people.size());
 }
@@ -79,7 +79,9 @@ QString AccessText::sentence(const AccessChange &change, const QStringList &peop
     using enum AccessChange::Kind;
     constexpr qsizetype few = 3;
     const QString where = ChangeText::list(instances);
-    const auto say = [&](const QString &one, const QString &several) {
+    const auto say = [&](QString one, QString several) {
+        one.replace("%3"_L1, change.lastDay);
+        several.replace("%3"_L1, change.lastDay);
         if (people.size() <= few)
             return (people.size() == 1 ? one : several).arg(ChangeText::list(people), where);
         // Whoever approves must be able to see every name.
@@ -114,6 +116,12 @@ QString AccessText::sentence(const AccessChange &change, const QStringList &peop
     case LosesDocker:
         return say(tr("%1 loses Docker on %2, and their sessions end."),
                    tr("%1 lose Docker on %2, and their sessions end."));
+    case GetsLastDay:
+        return say(tr("The last day of %1 on %2 is %3 (UTC). After it, their login and sessions end."),
+                   tr("The last day of %1 on %2 is %3 (UTC). After it, their logins and sessions end."));
+    case LosesLastDay:
+        return say(tr("%1 can log in to %2 also after %3, which was their last day."),
+                   tr("%1 can log in to %2 also after %3, which was the last day of each."));
     case GainsKey:
         return change.wasRevoked ? say(tr("A revoked key of %1 works again on %2."),
                                        tr("Revoked keys of %1 work again on %2."))

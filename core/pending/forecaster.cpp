@@ -96,7 +96,8 @@ void explainWhyLeft(events::PendingItem &item, const ApplyProgress &progress)
 }
 
 void addPrice(events::PendingItem &item, const config::Configuration &configuration,
-              const meta::MetaState &meta, const cost::Estimate &declared, const cost::PriceBook &prices)
+              const meta::MetaState &meta, const cost::Estimate &declared, const cost::PriceBook &prices,
+              const cost::Reported &reported)
 {
     const model::Builder *builder = configuration.builder(
         item.kind == aws::instancesKind ? config::BuilderClass::Instance : config::BuilderClass::Storage,
@@ -108,11 +109,15 @@ void addPrice(events::PendingItem &item, const config::Configuration &configurat
         const cost::ItemCost *found = estimate.find(item.ref());
         return found ? found->lines : QList<cost::CostLine>();
     };
-    const cost::Difference difference =
-        cost::differenceOf(linesIn(cost::estimateApplied(configuration, meta, prices, {item.ref()})),
-                           linesIn(declared), prices.tableFor(runtime->region));
+    const cost::PriceTable &table = prices.tableFor(runtime->region);
+    const QList<cost::CostLine> before =
+        linesIn(cost::estimateApplied(configuration, meta, prices, {item.ref()}, reported));
+    const cost::Difference difference = cost::differenceOf(before, linesIn(declared), table);
+    const auto volume = std::ranges::find(before, cost::Meter::Volume, &cost::CostLine::meter);
+    if (item.keepsSnapshot && item.kind == aws::storagesKind && volume != before.end())
+        item.snapshotMonthly = volume->quantity.value_or(0) * table.rate(cost::Meter::Snapshot).value_or(0);
     item.monthly = difference.monthly;
-    item.addsUsage = difference.addsUsage;
+    item.addsUsage = difference.addsUsage || item.snapshotMonthly > 0;
     item.hasUnknownPrice = difference.hasUnknown;
 }
 
@@ -136,9 +141,9 @@ QList<Pending> ephemeralLaunches(const config::Configuration &configuration, con
 
 events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
                             const meta::MetaState &meta, const QStringList &roots,
-                            const cost::PriceBook &prices)
+                            const cost::PriceBook &prices, const cost::Reported &reported)
 {
-    const cost::Estimate declared = cost::estimate(configuration, meta, prices);
+    const cost::Estimate declared = cost::estimate(configuration, meta, prices, reported);
     lifecycle::InstanceUpdates updates(configuration, meta);
     events::Forecast forecast;
     for (const events::PendingItem &found : pending.items) {
@@ -147,7 +152,7 @@ events::Forecast forecastOf(const PendingChanges &pending, const config::Configu
         events::PendingItem &item = forecast.items.emplace_back(found);
         if (item.action == events::PendingItem::Action::Create)
             describeCreation(item, configuration, meta, updates);
-        addPrice(item, configuration, meta, declared, prices);
+        addPrice(item, configuration, meta, declared, prices, reported);
     }
     return forecast;
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cost/prices.h"
+#include "core/cost/estimate.h"
 #include "core/pending/pendingchanges.h"
 
 // The pending changes as a run reports them.
@@ -16,7 +16,7 @@ QList<Pending> ephemeralLaunches(const config::Configuration &configuration, con
 /// Those of `roots`, with their prices and with the main settings of each new item.
 events::Forecast forecastOf(const PendingChanges &pending, const config::Configuration &configuration,
                             const meta::MetaState &meta, const QStringList &roots,
-                            const cost::PriceBook &prices);
+                            const cost::PriceBook &prices, const cost::Reported &reported = {});
 
 /// How far an apply got.
 struct ApplyProgress

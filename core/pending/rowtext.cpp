@@ -4,11 +4,13 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
+#include "core/aws/scheduleactions.h"
 #include "core/base/remedies.h"
 #include "core/model/internalports.h"
 #include "core/model/schedule.h"
 #include "core/model/sshranges.h"
 #include "core/pending/accounttext.h"
+#include "core/cost/costtext.h"
 #include "core/pending/changetext.h"
 
 #include <QDateTime>
@@ -134,12 +136,23 @@ ChangeLine RowText::line(const SettingChange &change)
 
 QString RowText::schedule(const model::Schedule &schedule)
 {
-    const auto &[start, stop, days, zone] = schedule;
-    QStringList parts{daysInWords(days), start.isEmpty()  ? tr("stops at %1").arg(stop)
-                                         : stop.isEmpty() ? tr("starts at %1").arg(start)
-                                                          : u"%1–%2"_s.arg(start, stop)};
-    parts.removeAll(QString());
-    return zone.isEmpty() ? parts.join(u", "_s) : u"%1 (%2)"_s.arg(parts.join(u", "_s), zone);
+    QStringList phrases;
+    for (const auto &[start, stop, days] : schedule.allPeriods()) {
+        QStringList parts{daysInWords(days), start.isEmpty()  ? tr("stops at %1").arg(stop)
+                                             : stop.isEmpty() ? tr("starts at %1").arg(start)
+                                                              : u"%1–%2"_s.arg(start, stop)};
+        parts.removeAll(QString());
+        phrases.append(parts.join(u", "_s));
+    }
+    const QString text = phrases.join(u"; "_s);
+    phrases = {schedule.timeZone.isEmpty() ? text : u"%1 (%2)"_s.arg(text, schedule.timeZone)};
+    if (!schedule.firstDay.isEmpty())
+        phrases.append(tr("from %1").arg(schedule.firstDay));
+    if (!schedule.lastDay.isEmpty())
+        phrases.append(tr("until %1").arg(schedule.lastDay));
+    if (!schedule.daysOff.isEmpty())
+        phrases.append(tr("except %1").arg(ChangeText::names(schedule.daysOff)));
+    return phrases.join(u", "_s);
 }
 
 // Empty unless a schedule is added or removed as a whole.
@@ -153,8 +166,7 @@ QString RowText::wholeSchedule(const events::PendingItem &item)
         const SettingChange *change = item.setting(u"schedule."_s.append(key));
         return !change ? QString() : isAdded ? change->after : change->before;
     };
-    const QString words = schedule(
-        {value(u"start"_s), value(u"stop"_s), entriesOfListValue(value(u"days"_s)), value(u"time_zone"_s)});
+    const QString words = schedule(aws::recordedSchedule(value));
     return ChangeText::setting({u"schedule"_s, isAdded ? unsetValue : words, isAdded ? words : unsetValue});
 }
 
@@ -237,7 +249,11 @@ QList<ChangeLine> RowText::lines(const events::PendingItem &item, const QStringL
         if (!item.restated.contains(work))
             all.append({work});
     }
-    return all + fate(item, mountedOn);
+    all += fate(item, mountedOn);
+    if (item.snapshotMonthly > 0)
+        all.append({tr("The snapshot keeps its data, and costs up to %1 a month.")
+                        .arg(cost::CostText::money(item.snapshotMonthly))});
+    return all;
 }
 
 QStringList RowText::texts(const events::PendingItem &item)

@@ -40,14 +40,19 @@ public:
 
     bool atEnd() const { return m_rest.isEmpty(); }
 
+    /// Empty unless the next line is a comment.
+    QString readComment()
+    {
+        if (!m_rest.startsWith("# "_L1))
+            return {};
+        const QString line = takeUntil(u'\n');
+        skip(u'\n');
+        return line;
+    }
+
     /// Nothing if a quote is not closed.
     std::optional<QStringList> readRow()
     {
-        if (m_rest.startsWith("# "_L1)) {
-            takeUntil(u'\n');
-            skip(u'\n');
-            return QStringList();
-        }
         QStringList cells;
         for (bool hasMore = true; hasMore; hasMore = skip(m_separator)) {
             while (skip(u' '))
@@ -110,7 +115,7 @@ Result<QString> decode(const QByteArray &bytes)
     });
 }
 
-Result<QList<Row>> read(const QString &text)
+Result<QList<Row>> read(const QString &text, QList<Row> *comments)
 {
     // Excel takes the separator from such a line, and does not show it.
     static const QRegularExpression hint(uR"(\Asep=(.)\n)"_s);
@@ -121,6 +126,11 @@ Result<QList<Row>> read(const QString &text)
     CellReader reader(lines, hinted.isEmpty() ? separatorOf(lines) : hinted.front());
     QList<Row> rows;
     for (int number = 1; !reader.atEnd(); ++number) {
+        if (const QString comment = reader.readComment(); !comment.isEmpty()) {
+            if (comments)
+                comments->append({number, {comment}});
+            continue;
+        }
         const std::optional<QStringList> cells = reader.readRow();
         if (!cells)
             return failure(

@@ -18,7 +18,8 @@ struct Row
 Result<QString> decode(const QByteArray &bytes);
 
 /// Splits at the tab, semicolon or comma that most rows use, and trims the cells. Empty rows and
-/// comments, which begin with # and a space, are left out. Error: "csv.quote".
-Result<QList<Row>> read(const QString &text);
+/// comments, which begin with # and a space, are left out. `comments` gets the latter, each as one cell.
+/// Error: "csv.quote".
+Result<QList<Row>> read(const QString &text, QList<Row> *comments = nullptr);
 
 } // namespace csis::csv

@@ -76,7 +76,7 @@ QString loginIn(const QString &cell)
 bool isUsualCaption(const QString &cell)
 {
     static const QRegularExpression word(
-        uR"(\A(?:(?:grand |sub)?total[es]?|(?-i:Sum|SUM|Count)|summe|gesamt\w*|anzahl|overall|average|students|participants|people)"
+        uR"(\A(?:(?:grand |sub)?total[es]?|(?-i:Sum|SUM|Count)|summe|gesamt\w*|anzahl|overall|average|points possible|students|participants|people)"
         uR"(|members|users|names|logins|usernames|roster|class|studenten|studierende|teilnehmer|teilnehmende)"
         uR"(|sch[üu]e?ler|[ée]tudiants|estudiantes|alumnos)(?:[ :]|\z))"_s,
         QRegularExpression::CaseInsensitiveOption);

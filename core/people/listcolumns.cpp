@@ -37,6 +37,7 @@ struct ColumnTitle
     bool mayBeLogin = false;
     bool isAccountNumber = false;
     bool isPassword = false;
+    bool isCategory = false; ///< people share its values, although a short list may not show that yet
 
     explicit ColumnTitle(const QString &title)
     {
@@ -52,6 +53,8 @@ struct ColumnTitle
         static const QRegularExpression identifier(
             uR"(\b(?:identifier|identifiant|usuario|\w*kennung|net ?id|uid|account|user|benutzer)\b)"_s);
         static const QRegularExpression password(u"pass ?(word|wort|phrase)|kennwort|de passe|contrase"_s);
+        static const QRegularExpression category(
+            uR"(\b(?:team|group|section|class|course|cohort|project|role|status|gruppe|kurs|klasse)(?:s|n|e)?\b)"_s);
         const QString words =
             title.left(200).normalized(QString::NormalizationForm_KC).toLower().replace(separators, u" "_s);
         const QString bare = QString(words).remove(u' ');
@@ -60,6 +63,7 @@ struct ColumnTitle
         isName = bare == "name"_L1;
         isAccountNumber = bare == "githubid"_L1;
         isPassword = words.contains(password);
+        isCategory = words.contains(category);
         if (listed || isPassword)
             return;
         if (words.contains(key))
@@ -71,6 +75,23 @@ struct ColumnTitle
         mayBeLogin = !likely && words.contains(identifier);
     }
 };
+
+// The last answer of each person. Answers that were sent again differ in time, and perhaps in the key.
+QList<QStringList> withoutRepeatedAnswers(const QList<QStringList> &rows)
+{
+    static const QRegularExpression timeOrNumber(uR"(\A\d(?:[^\p{L}]|[AP]M|T|Z|\b[A-Z]{3,4}\b)*\z)"_s);
+    QMap<QStringList, QStringList> byPerson;
+    for (const QStringList &row : rows) {
+        const bool hasEmail = std::ranges::any_of(row, cells::isEmail);
+        QStringList person;
+        for (const QString &cell : row) {
+            if (!cell.isEmpty() && !cell.contains(timeOrNumber) && !(hasEmail && rules::looksLikeKey(cell)))
+                person.append(cell.toLower());
+        }
+        byPerson.insert(std::ranges::any_of(row, cells::isPersonal) ? person : row, row);
+    }
+    return byPerson.values();
+}
 
 /// Decides what the user has left open. A title that the manual lists comes first, and then the cells.
 class ColumnChooser
@@ -99,6 +120,7 @@ public:
                        (cell.startsWith("ssh-"_L1) || rules::readPublicKeys(cell));
             });
         });
+        m_people = withoutRepeatedAnswers(m_people);
     }
 
     void choose(const ColumnChoices &choices)
@@ -288,14 +310,15 @@ private:
     {
         const ColumnNumbers emails = unused([this](qsizetype i) { return isMostly(i, cells::isEmail); });
         const ColumnNumbers typical = unused([this](qsizetype i) {
-            return !m_titles[i].isName && !m_titles[i].likely &&
+            return !m_titles[i].isName && !m_titles[i].likely && !m_titles[i].isCategory &&
                    countDistinct(i, cells::isTypicalLogin) * 2 > m_people.size();
         });
         for (const qsizetype column : typical) {
             if (std::ranges::any_of(emails, [&](qsizetype email) { return haveSameLogins(column, email); }))
                 return {column};
         }
-        return typical.isEmpty() ? emails : typical;
+        // Short words that differ from the addresses could be anything, so the user has to choose.
+        return emails + typical;
     }
 
     void chooseLogin()

@@ -74,6 +74,30 @@ struct HeaderRank
     friend auto operator<=>(const HeaderRank &, const HeaderRank &) = default;
 };
 
+bool isNumberCell(const QString &cell)
+{
+    static const QRegularExpression number(uR"(\A[\d.,]*\z)"_s);
+    return cell.contains(number);
+}
+
+// Canvas writes "(read only)" in the row of the points.
+bool isTextCell(const QString &cell)
+{
+    return !isNumberCell(cell) && !cell.startsWith(u'(');
+}
+
+// The columns in which most rows have text.
+QList<qsizetype> textColumnsOf(const QList<csv::Row> &rows, const ListColumns &columns)
+{
+    QList<qsizetype> found;
+    for (qsizetype i = 0; i < columns.titles.size(); ++i) {
+        const auto hasText = [i](const csv::Row &row) { return isTextCell(row.cells.value(i)); };
+        if (std::ranges::count_if(rows, hasText) * 2 > rows.size())
+            found.append(i);
+    }
+    return found;
+}
+
 /// What a row has of a person.
 struct RowTraits
 {
@@ -81,10 +105,12 @@ struct RowTraits
     bool hasSource = false; ///< or anything else that only a person has
     bool isUsualCaption = false;
     bool isRemark = false; ///< it has a number or a colon, or nothing at all, in the place of the login name
+    bool hasUsualShape = false; ///< so it is a person's, even if the login name is not valid
 
-    RowTraits(const csv::Row &row, const ListColumns *columns) : hasSource(hasPersonalCell(row))
+    RowTraits(const csv::Row &row, const ListColumns *columns, const QList<qsizetype> &textColumns)
+        : hasSource(hasPersonalCell(row))
     {
-        static const QRegularExpression number(uR"(\A[\d.,]*\z)"_s);
+        static const QRegularExpression identifier(uR"(\A(?:\d+\p{L}[\w.-]*|\d{5,})\z)"_s);
         static const QRegularExpression remark(uR"((?:\A|\s)\d|:(?:\s|\z)|\A[-=_*`]*\z)"_s);
         const QString line = row.cells.join(u' ').simplified();
         const QStringList words = line.split(u' ');
@@ -93,6 +119,7 @@ struct RowTraits
         login = cells::loginIn(columns ? text : words.first());
         isUsualCaption = cells::isUsualCaption(line);
         isRemark = text.contains(remark);
+        hasUsualShape = text.contains(identifier) && !isUsualCaption;
         if (!columns) {
             hasSource |= std::ranges::any_of(words, cells::isPersonal) || line.endsWith(" admin"_L1);
             return;
@@ -100,9 +127,14 @@ struct RowTraits
         // A caption is in the first column, whatever that is used for.
         for (qsizetype i = isUsualCaption ? 1 : 0; i < row.cells.size(); ++i)
             hasSource |=
-                columns->isUsed(i) && !columns->has(ColumnRole::Login, i) && !row.cells[i].contains(number);
+                columns->isUsed(i) && !columns->has(ColumnRole::Login, i) && !isNumberCell(row.cells[i]);
         if (isLoginName(login) && !cells::isUsualCaption(login))
             isUsualCaption = false;
+        const auto texts =
+            std::ranges::count_if(textColumns, [&](qsizetype i) { return isTextCell(row.cells.value(i)); });
+        // Someone's surname can be a word such as "Class".
+        const bool mayBePerson = !isUsualCaption || (texts > 2 && texts == textColumns.size());
+        hasUsualShape |= mayBePerson && texts > 1 && texts * 2 > textColumns.size();
     }
 
     bool isPerson() const
@@ -146,12 +178,63 @@ qsizetype findHeader(const QList<csv::Row> &rows, const ColumnChoices &choices)
     return header;
 }
 
+void removeIdMarks(QList<csv::Row> &rows)
+{
+    // The last column of the export has only that mark, and its title depends on the language.
+    const bool hasEndMarks =
+        std::ranges::count_if(
+            rows, [](const csv::Row &row) { return row.cells.size() > 1 && row.cells.last() == "#"_L1; }) *
+            2 >
+        rows.size();
+    QMap<qsizetype, qsizetype> marks;
+    for (const csv::Row &row : std::as_const(rows)) {
+        for (qsizetype i = 0; i < row.cells.size(); ++i)
+            marks[i] += row.cells[i].startsWith(u'#') ? 1 : 0;
+    }
+    for (csv::Row &row : rows) {
+        for (qsizetype i = 0; i < row.cells.size(); ++i) {
+            QString &cell = row.cells[i];
+            const bool isMarked = hasEndMarks || (rows.size() > 1 && marks[i] == rows.size());
+            if (isMarked && cell.startsWith(u'#') && !cell.startsWith("# "_L1))
+                cell.remove(0, 1);
+        }
+    }
+}
+
+QList<csv::Row> takeTestStudents(QList<csv::Row> &rows, const QStringList &header)
+{
+    static const QRegularExpression generated(uR"(\A[0-9a-f]{24,}\z)"_s);
+    static const QRegularExpression name(uR"((?i)\A(?:student, test|test,? student)\z)"_s);
+    const qsizetype login = header.indexOf("SIS Login ID"_L1);
+    const qsizetype id = header.indexOf("SIS User ID"_L1);
+    const bool haveOthersAnId =
+        std::ranges::any_of(rows, [id](const csv::Row &row) { return !row.cells.value(id).isEmpty(); });
+    const auto isPerson = [&](const csv::Row &row) {
+        // Its name depends on the language of the course.
+        return !(row.cells.indexOf(name) >= 0 && row.cells.indexOf(generated) >= 0) &&
+               !(haveOthersAnId && row.cells.value(id).isEmpty() &&
+                 row.cells.value(login).contains(generated));
+    };
+    QList<csv::Row> taken = rows;
+    taken.removeIf(isPerson);
+    rows.removeIf(std::not_fn(isPerson));
+    return taken;
+}
+
+bool isMisplacedPerson(const csv::Row &row, const ListColumns &columns)
+{
+    const qsizetype filled = row.cells.size() - row.cells.count(QString());
+    const QString login = row.cells.value(columns.byRole.value(ColumnRole::Login).value(0, -1));
+    return filled > 2 && filled * 2 > columns.titles.size() && cells::isTypicalLogin(cells::loginIn(login));
+}
+
 QList<csv::Row> takeCaptions(QList<csv::Row> &rows, const ListColumns *columns)
 {
+    const QList<qsizetype> textColumns = columns ? textColumnsOf(rows, *columns) : QList<qsizetype>();
     QList<RowTraits> traits;
     QList<qsizetype> people;
     for (const csv::Row &row : std::as_const(rows)) {
-        if (traits.emplaceBack(row, columns).isPerson())
+        if (traits.emplaceBack(row, columns, textColumns).isPerson())
             people.append(traits.size() - 1);
     }
     // Among logins in lowercase, a capitalized word that is set apart is a caption in any language.
@@ -167,7 +250,8 @@ QList<csv::Row> takeCaptions(QList<csv::Row> &rows, const ListColumns *columns)
         const bool isSetApart = isLowercase && (std::abs(rows[i].number - rows[nearestPerson].number) >
                                                     spacing * std::abs(i - nearestPerson) ||
                                                 (!columns && i < nearestPerson && haveAllSources));
-        return !row.isPerson() && (row.isUsualCaption || (row.isRemark && !people.isEmpty()) || isSetApart);
+        return !row.isPerson() && !row.hasUsualShape &&
+               (row.isUsualCaption || (row.isRemark && !people.isEmpty()) || isSetApart);
     };
     qsizetype first = 0;
     qsizetype end = rows.size();

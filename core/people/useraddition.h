@@ -23,37 +23,37 @@ public:
     UserAddition(const config::Configuration &project, const meta::MetaState &meta, const UserList &list,
                  const rules::PublishedKeys &published, const meta::MetaState &otherTarget = {});
 
-    /// The new users, with all their keys.
-    const QList<NewUser> &users() const { return m_users; }
-    /// The users who exist, with the keys that they gain.
-    const QList<NewUser> &gainers() const { return m_gainers; }
-    bool isEmpty() const { return m_users.isEmpty() && m_gainers.isEmpty(); }
+    /// One for each row of the list, in its order.
+    const QList<RowResult> &rows() const { return m_rows; }
+    bool isEmpty() const { return m_users.isEmpty() && m_updated.isEmpty(); }
     /// The accounts whose keys are needed. Those of people who are skipped are not.
     const QList<rules::KeyAccount> &accounts() const { return m_accounts; }
     /// Whether someone could get the files of another person, so that UserList::restored decides.
     bool reusesLogin() const { return m_reusesLogin; }
-    /// What is wrong with the rows, apart from what the sites have answered.
-    const QStringList &problems() const { return m_problems; }
-    const QStringList &fetchProblems() const { return m_fetchProblems; }
-    /// What concerns former users and revoked keys, which matters more than the notes.
-    const QStringList &warnings() const { return m_warnings; }
-    const QStringList &notes() const { return m_notes; }
-    /// A line for each key, with its user, its fingerprint and its site.
-    const QStringList &fingerprints() const { return m_fingerprints; }
+    /// What is wrong with the list as a whole.
+    const QStringList &listProblems() const { return m_listProblems; }
+    /// Those, and what is wrong with the rows, apart from what the sites have answered.
+    QStringList problems() const;
+    /// For someone who was asked for by name: a line for each key, and then the remarks.
+    QStringList notes() const;
+    /// The declared users whom a row names, if only by a former name.
+    QSet<QString> listedUsers() const;
 
     /// In a project with separate files, the new users also join `group` unless it is empty.
     void addTo(config::ProjectEdit &edit, const QString &file, const QString &group) const;
-    /// Names the rows that have caused errors in the edited project.
-    QStringList explain(const QList<Diagnostic> &errors, const config::Configuration &edited) const;
+    /// Makes the rows bad that have caused errors in the edited project, and returns whether there were any.
+    bool rejectCauses(const QList<Diagnostic> &errors, const config::Configuration &edited);
 
 private:
-    void take(NewUser user, const rules::PublishedKeys &published);
-    void takeKeys(NewUser &user, const rules::PublishedKeys &published);
-    void takeDeclared(NewUser user, const model::User &declared, bool isComplete);
-    void takeNew(const NewUser &user, bool isComplete);
-    bool admitFormer(const NewUser &user);
-    void noteSkipped();
-    void addFingerprints(const NewUser &user);
+    void take(RowResult &row, NewUser user, const UserList &list, const rules::PublishedKeys &published);
+    bool isOnlyAnswer(RowResult &row, const NewUser &user, const UserList &list);
+    void skipFormer(RowResult &row, const NewUser &user) const;
+    bool takeKeys(RowResult &row, NewUser &user, const rules::PublishedKeys &published);
+    void takeDeclared(RowResult &row, NewUser user, const model::User &declared, bool isComplete);
+    void takeLastDay(RowResult &row, NewUser &user, const model::User &declared) const;
+    void takeNew(RowResult &row, const NewUser &user, bool isComplete);
+    bool admitFormer(RowResult &row, const NewUser &user);
+    QStringList fingerprintsOf(const NewUser &user) const;
     const model::User *renamedFrom(const QString &name) const;
     bool wasRemoved(const QString &name) const;
     bool isAskedFor(const NewUser &user) const { return user.row == 0 || m_restored.contains(user.name); }
@@ -63,20 +63,14 @@ private:
     lifecycle::AccountHistory m_history;
     aws::UsageHistory m_usage;
     QStringList m_restored;
-    QList<NewUser> m_users;
-    QList<NewUser> m_gainers;
+    QList<RowResult> m_rows;
+    QList<NewUser> m_users;   ///< the new ones, with all their keys
+    QList<NewUser> m_updated; ///< those who exist, with the keys and the last day that they gain
     QList<rules::KeyAccount> m_accounts;
-    QStringList m_skipped;
-    QStringList m_unchanged;
     bool m_reusesLogin = false;
-    QHash<QString, int> m_rowOfName;
+    QHash<QString, QList<NewUser>> m_answersByName;
     QHash<QString, QString> m_siteOfKey; ///< for the user who is being taken
-    QSet<QString> m_fetchErrors;
-    QStringList m_problems;
-    QStringList m_fetchProblems;
-    QStringList m_warnings;
-    QStringList m_notes;
-    QStringList m_fingerprints;
+    QStringList m_listProblems;
 };
 
 /// The group that a new user most likely joins: the first that has an image.

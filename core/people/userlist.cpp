@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/people/userlist.h"
 
+#include "core/model/lastday.h"
 #include "core/people/listcells.h"
 #include "core/people/listrows.h"
 #include "core/rules/keyreader.h"
@@ -83,6 +84,10 @@ Result<void> readTableRow(NewUser &user, const ListColumns &columns, const QStri
 {
     const qsizetype login = columns.byRole.value(ColumnRole::Login).value(0, -1);
     user.name = cells::loginIn(row.value(login));
+    for (qsizetype i = 0; i < row.size(); ++i) {
+        if (i == login || cells::isEmail(row[i]))
+            user.identity.append(row[i].toLower());
+    }
     Result<void> result;
     for (qsizetype i = 0; i < row.size() && result; ++i) {
         if (row[i].isEmpty())
@@ -122,8 +127,10 @@ Result<void> readLine(NewUser &user, const QStringList &row, QStringList &notes)
 {
     static const QRegularExpression keyAndAdmin(uR"((?is).+\sadmin)"_s);
     QStringList words = wordsOfRow(row);
-    if (!startsWithKeyOrAccount(words.first()))
+    if (!startsWithKeyOrAccount(words.first())) {
+        user.identity.append(words.first().toLower());
         user.name = cells::loginIn(words.takeFirst());
+    }
     Result<void> result;
     for (qsizetype i = 0; i < words.size() && result; ++i) {
         const bool isAdmin = words[i].compare("admin"_L1, Qt::CaseInsensitive) == 0;
@@ -139,73 +146,110 @@ Result<void> readLine(NewUser &user, const QStringList &row, QStringList &notes)
     return result;
 }
 
-QString noteOnSkipped(const QList<csv::Row> &rows)
+// `reason` has a %1 for the row's first cell.
+void skipRows(UserList &list, const QList<csv::Row> &rows, const QString &reason)
 {
-    QStringList names;
     for (const csv::Row &row : rows) {
         QStringList filled = row.cells;
         filled.removeAll(QString());
-        names.append(u"%1 (%2)"_s.arg(QString::number(row.number), cells::excerpt(filled.value(0))));
+        list.otherRows.append({.row = row.number,
+                               .status = RowResult::Status::Skipped,
+                               .remarks = {reason.arg(cells::excerpt(filled.value(0)))}});
     }
-    return ListText::tr("These rows are not read as people: %1.").arg(names.join(u", "_s));
 }
 
-/// A list, and the rows that were left out of it.
-struct ListReading
+void rejectRow(UserList &list, int row, const QString &name, const QString &reason)
 {
-    UserList list;
-    QList<csv::Row> skipped;
-
-    // `columns` is null for lines.
-    void read(QList<csv::Row> rows, const ListColumns *columns)
-    {
-        skipped += takeCaptions(rows, columns);
-        for (const csv::Row &row : std::as_const(rows)) {
-            NewUser user{.row = row.number};
-            const Result<void> result =
-                columns ? readTableRow(user, *columns, row.cells) : readLine(user, row.cells, list.notes);
-            if (user.name.isEmpty() && !user.accounts.isEmpty())
-                user.name = user.accounts.first().name;
-            if (result)
-                list.users.append(user);
-            else
-                list.problems.append(user.about(result.error().message));
-        }
-    }
-};
-
-ListReading readTable(const QList<csv::Row> &rows, qsizetype header, const ColumnChoices &choices)
-{
-    const QList<csv::Row> body = rows.sliced(header + 1);
-    const ListColumns columns = ListColumns::choose(rows.value(header).cells, body, choices);
-    ListReading reading{{.columns = columns}, rows.first(std::max<qsizetype>(header, 0))};
-    if (!columns.problem.isEmpty()) {
-        reading.list.problems.append(columns.problem);
-        return reading;
-    }
-    reading.list.notes = columns.describe();
-    reading.read(body, &columns);
-    return reading;
+    list.otherRows.append({.row = row, .name = isLoginName(name) ? name : QString(), .remarks = {reason}});
 }
 
-ListReading readRows(const QList<csv::Row> &rows, const ColumnChoices &choices)
+// `columns` is null for lines.
+void readPeople(UserList &list, QList<csv::Row> rows, const ListColumns *columns)
 {
-    ListReading lines;
-    lines.read(rows, nullptr);
+    skipRows(list, takeCaptions(rows, columns), ListText::tr("“%1” is read as a title or a total."));
+    for (const csv::Row &row : std::as_const(rows)) {
+        NewUser user{.row = row.number};
+        const Result<void> result =
+            columns ? readTableRow(user, *columns, row.cells) : readLine(user, row.cells, list.notes);
+        if (user.name.isEmpty() && !user.accounts.isEmpty())
+            user.name = user.accounts.first().name;
+        if (result)
+            list.users.append(user);
+        else
+            rejectRow(list, user.row, user.name, result.error().message);
+    }
+}
+
+UserList readTable(const QList<csv::Row> &rows, qsizetype header, const ColumnChoices &choices)
+{
+    const QStringList titles = rows.value(header).cells;
+    QList<csv::Row> body = rows.sliced(header + 1);
+    // A list that was put together from several files has the header of each.
+    QList<csv::Row> repeated = body;
+    const auto isHeader = [&](const csv::Row &row) { return row.cells == titles; };
+    repeated.removeIf(std::not_fn(isHeader));
+    body.removeIf(isHeader);
+    removeIdMarks(body);
+    const QList<csv::Row> testStudents = takeTestStudents(body, titles);
+    const ListColumns columns = ListColumns::choose(titles, body, choices);
+    UserList list{.problem = columns.problem, .columns = columns};
+    if (!list.problem.isEmpty())
+        return list;
+    list.notes = columns.describe();
+    for (const csv::Row &row : rows.first(std::max<qsizetype>(header, 0))) {
+        if (isMisplacedPerson(row, columns))
+            rejectRow(list, row.number,
+                      cells::loginIn(row.cells.value(columns.byRole.value(ColumnRole::Login).first())),
+                      ListText::tr("This row is above the header. Move the header to the top."));
+        else
+            skipRows(list, {row}, ListText::tr("“%1” is above the header."));
+    }
+    skipRows(list, repeated, ListText::tr("“%1” repeats the header."));
+    skipRows(list, testStudents, ListText::tr("“%1” is the test student of Canvas."));
+    readPeople(list, body, &columns);
+    return list;
+}
+
+UserList readRows(const QList<csv::Row> &rows, const ColumnChoices &choices)
+{
+    UserList lines;
+    readPeople(lines, rows, nullptr);
+    const qsizetype badLines = lines.problems().size();
     const qsizetype header = findHeader(rows, choices);
     // Where every line is a person, one whose name is like a title is a person too.
-    const bool isHeaderAPerson = choices.isEmpty() && lines.list.problems.isEmpty() &&
-                                 !(header == 0 && isListedHeader(rows.first())) &&
-                                 !lines.list.users.isEmpty() &&
-                                 rows.value(header).number >= lines.list.users.first().row;
+    const bool isHeaderAPerson = choices.isEmpty() && badLines == 0 &&
+                                 !(header == 0 && isListedHeader(rows.first())) && !lines.users.isEmpty() &&
+                                 rows.value(header).number >= lines.users.first().row;
     if (rows.isEmpty() || isHeaderAPerson)
         return lines;
-    const bool isBareTable = lines.list.problems.size() * 2 > rows.size() && rows.first().cells.size() > 1 &&
+    const bool isBareTable = badLines * 2 > rows.size() && rows.first().cells.size() > 1 &&
                              std::ranges::any_of(rows.first().cells, cells::isPersonal);
     return header >= 0 || isBareTable || !choices.isEmpty() ? readTable(rows, header, choices) : lines;
 }
 
+QStringList sentencesOf(const QList<RowResult> &rows, RowResult::Status status)
+{
+    QStringList sentences;
+    for (const RowResult &row : rows) {
+        if (row.status == status)
+            sentences.append(row.sentence());
+    }
+    return sentences;
+}
+
 } // namespace
+
+QString NewUser::id() const
+{
+    QStringList sources = keys;
+    for (const KeyAccount &account : accounts)
+        sources.append(KeyAccount::siteName(account.site) + u':' + account.name.toLower());
+    sources.sort();
+    // With the same keys, it is the same person however they have written their name.
+    const QStringList parts =
+        sources.isEmpty() ? identity + QStringList{firstName.toLower(), lastName.toLower()} : sources;
+    return (QStringList{name.toLower(), QString::number(int(isAdmin))} + parts).join(u'\n');
+}
 
 Result<void> NewUser::addKeys(const QString &text)
 {
@@ -219,13 +263,25 @@ Result<void> NewUser::addAccount(KeyAccount::Site site, const QString &text)
     });
 }
 
-// A cell that is no name could be anything, such as a part of a private key.
 QString NewUser::about(const QString &sentence) const
 {
-    if (row == 0)
-        return sentence;
-    return isLoginName(name) ? ListText::tr("Row %1 (%2): %3").arg(QString::number(row), name, sentence)
-                             : ListText::tr("Row %1: %2").arg(QString::number(row), sentence);
+    return aboutRow(row, name, sentence);
+}
+
+QStringList UserList::problems() const
+{
+    return problem.isEmpty() ? sentencesOf(otherRows, RowResult::Status::Bad) : QStringList{problem};
+}
+
+QStringList UserList::skipped() const
+{
+    return sentencesOf(otherRows, RowResult::Status::Skipped);
+}
+
+void UserList::setLastDay(QDate day)
+{
+    for (NewUser &user : users)
+        user.until = day;
 }
 
 UserList readUserList(const QString &text)
@@ -236,7 +292,7 @@ UserList readUserList(const QString &text)
 UserList readUserListAs(const QString &text, const ColumnChoices &choices)
 {
     constexpr qsizetype mostOtherRows = 50;
-    const auto rejected = [](const QString &problem) { return UserList{.problems = {problem}}; };
+    const auto rejected = [](const QString &problem) { return UserList{.problem = problem}; };
     const QString tooLong =
         ListText::tr("A list can have %1 people and 1 MiB at most. Split it.").arg(mostListedUsers);
     if (text.size() > largestUserList)
@@ -245,7 +301,8 @@ UserList readUserListAs(const QString &text, const ColumnChoices &choices)
         return rejected(
             ListText::tr("Line %1 has a private key, which must stay secret. Use the file that ends in .pub.")
                 .arg(text.first(at).count(u'\n') + 1));
-    Result<QList<csv::Row>> rows = csv::read(cells::printable(text));
+    QList<csv::Row> comments;
+    Result<QList<csv::Row>> rows = csv::read(cells::printable(text), &comments);
     if (!rows)
         return rejected(rows.error().message);
     if (rows->size() > mostListedUsers + mostOtherRows)
@@ -257,12 +314,28 @@ UserList readUserListAs(const QString &text, const ColumnChoices &choices)
                     .arg(mostColumns));
     }
 
-    ListReading reading = readRows(*rows, choices);
-    if (reading.list.users.size() + reading.list.problems.size() > mostListedUsers)
+    UserList list = readRows(*rows, choices);
+    if (list.users.size() + list.problems().size() > mostListedUsers)
         return rejected(tooLong);
-    if (!reading.skipped.isEmpty())
-        reading.list.notes.append(noteOnSkipped(reading.skipped));
-    return reading.list;
+    if (list.problem.isEmpty())
+        skipRows(list, comments, ListText::tr("“%1” is a comment."));
+    std::ranges::stable_sort(list.otherRows, {}, &RowResult::row);
+    return list;
+}
+
+Result<QDate> readLastDay(const QString &text, const QDateTime &now)
+{
+    return model::LastDay::parse(text).and_then([&](QDate day) -> Result<QDate> {
+        if (!day.isValid() && !text.trimmed().isEmpty())
+            return failure(
+                u"user.until"_s,
+                ListText::tr("Write a date such as 2027-06-30. Without one, nobody's last day changes."));
+        if (model::LastDay::isOver(day, now))
+            return failure(
+                u"user.until"_s,
+                ListText::tr("The last day is in the past, so nobody could log in. Check the year."));
+        return day;
+    });
 }
 
 bool isLoginName(const QString &name)

@@ -3,7 +3,11 @@
 #pragma once
 
 #include "core/people/listcolumns.h"
+#include "core/people/rowresult.h"
 #include "core/rules/keyaccounts.h"
+
+#include <QDate>
+#include <QSet>
 
 namespace csis::people {
 
@@ -21,6 +25,12 @@ struct NewUser
     QString firstName = {};
     QString lastName = {};
     QString uid = {}; ///< empty unless the user has chosen it
+    QDate until = {}; ///< the last day, if one is to be set
+    /// The cell that gave the login name, and the email addresses in the row. They tell namesakes apart.
+    QStringList identity = {};
+
+    /// The same for all rows with the same answers, wherever they are in the list.
+    QString id() const;
 
     /// Adds the keys that rules::readPublicKeys() finds.
     Result<void> addKeys(const QString &text);
@@ -32,17 +42,28 @@ struct NewUser
 struct UserList
 {
     QList<NewUser> users = {};
-    QStringList problems = {}; ///< each names its row, which is not among `users`
-    QStringList notes = {};    ///< how the list was read, beginning with the choice of columns
-    ListColumns columns = {};  ///< empty unless it is a table
+    QList<RowResult> otherRows = {}; ///< those that are skipped or bad, and so not among `users`
+    QString problem = {};            ///< why no row could be read
+    QStringList notes = {};          ///< how the list was read, beginning with the choice of columns
+    ListColumns columns = {};        ///< empty unless it is a table
     /// The former logins that the user has asked for, whoever has them now.
     QStringList restored = {};
+    QSet<QString> excluded = {}; ///< the ids of those whom the user has left out
+
+    /// `problem`, or a sentence for each bad row.
+    QStringList problems() const;
+    /// A sentence for each skipped row.
+    QStringList skipped() const;
+    void setLastDay(QDate day);
 };
 
 /// Reads a table or a pasted list. In the latter, a line has a login name, and then keys, accounts such as
 /// github:NAME, or the word admin.
 UserList readUserList(const QString &text);
 UserList readUserListAs(const QString &text, const ColumnChoices &choices);
+
+/// Reads a date such as 2027-06-30, which must not be over. An empty text gives no date.
+Result<QDate> readLastDay(const QString &text, const QDateTime &now);
 
 bool isLoginName(const QString &name);
 /// Why a text cannot be a login name; empty if it can.

@@ -229,8 +229,12 @@ void checkReadiness(const Subject &subject, Findings &findings)
             if (shortfall.needsBootstrap())
                 found.advice.remedies.append(shortfall.isRepairedByApply() ? Remedies::review() : Remedies::prepareAccount());
         }
-        for (const QString &what : facts.readiness.unchecked)
-            findings.add(runtime.ref(), u"region"_s, RuleText::tr("Not checked: %1").arg(what)).severity = Severity::Info;
+        if (facts.readiness.unchecked.isEmpty())
+            return;
+        const QString sentence = facts.readiness.uncheckedSentence();
+        Diagnostic &note = findings.add(runtime.ref(), u"region"_s, QString(sentence + u' ' + facts.readiness.causesSentence()).trimmed());
+        note.severity = Severity::Info;
+        note.advice.sentence = sentence;
     });
 }
 

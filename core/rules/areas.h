@@ -8,6 +8,7 @@
 namespace csis::rules {
 
 QList<Rule> peopleRules();
+QList<Rule> lastDayRules();
 QList<Rule> storageRules();
 QList<Rule> dataLifecycleRules();
 QList<Rule> storageStateRules();

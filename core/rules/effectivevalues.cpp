@@ -88,6 +88,11 @@ EffectiveValue EffectiveValues::of(const yaml::Path &within, const schema::Field
         special = ofInstance(*m_configuration.instance(m_item.name), field.name);
     else if (m_item.kind == aws::instancesKind && within.first().key == aws::storagesKind)
         special = ofMount(*m_configuration.instance(m_item.name), mapping, field.name);
+    else if (const yaml::Node days = m_item.node.find(u"schedule").find(u"days");
+             field.form.control == schema::Control::Weekdays && !days.isMissing())
+        special = {
+            m_configuration.instance(m_item.name)->schedule.value_or(model::Schedule()).days.join(u", "_s),
+            tr("The schedule's days"), m_item.placeOf(days)};
     else if (m_item.kind == aws::storagesKind && within.isEmpty())
         special = ofStorage(*m_configuration.storage(m_item.name), field.name);
     if (special)

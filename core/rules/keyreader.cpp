@@ -8,6 +8,8 @@
 #include <QRegularExpression>
 #include <QtEndian>
 
+#include <bit>
+
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
@@ -34,6 +36,30 @@ bool isKeyOption(const QString &word)
     static const QRegularExpression option(
         uR"(\A(?:restrict|cert-authority|no-(?:pty|\w+-forwarding))(?:,|\z)|="|"\z)"_s);
     return option.match(word).hasMatch();
+}
+
+// The encoded part of a key is a series of fields, each after its length. Empty if it is damaged.
+QByteArrayList fieldsOfKey(const QString &key)
+{
+    const auto decoded = QByteArray::fromBase64Encoding(key.simplified().section(u' ', 1, 1).toLatin1(),
+                                                        QByteArray::AbortOnBase64DecodingErrors);
+    QByteArrayView rest = decoded.decoded;
+    QByteArrayList fields;
+    while (rest.size() >= 4) {
+        const qsizetype length = qFromBigEndian<quint32>(rest.data());
+        if (length > rest.size() - 4)
+            return {};
+        fields.append(rest.sliced(4, length).toByteArray());
+        rest = rest.sliced(4 + length);
+    }
+    return rest.isEmpty() ? fields : QByteArrayList();
+}
+
+qsizetype bitsOfNumber(QByteArrayView bigEndian)
+{
+    while (bigEndian.startsWith('\0'))
+        bigEndian.slice(1);
+    return bigEndian.isEmpty() ? 0 : ((bigEndian.size() - 1) * 8) + std::bit_width(quint8(bigEndian.front()));
 }
 
 // Puts each key in the format of RFC 4716 on one line, without its headers.
@@ -134,8 +160,10 @@ private:
             return rejected(tr("This is a DSA key, which sshd no longer accepts. Create another with "
                                "“ssh-keygen -t ed25519”."));
         for (qsizetype pieces = 1; pieces < mostPieces; ++pieces) {
-            if (const QString key = type + u' ' + encoded;
-                publicKeyFault(key).isEmpty() && isCompleteKey(key))
+            const QString key = type + u' ' + encoded;
+            if (const QString cause = whyKeyIsUnusable(key); !cause.isEmpty())
+                return rejected(cause);
+            if (publicKeyFault(key).isEmpty() && isCompleteKey(key))
                 return key;
             // A short comment could have just the length that a cut-off key lacks.
             const Word piece = m_words.value(m_next++);
@@ -174,25 +202,33 @@ qsizetype indexOfPrivateKey(const QString &text)
     return text.indexOf(start);
 }
 
-// The encoded part of a key is a series of fields, each after its length, and the first repeats the type.
+// The first field repeats the type.
 bool isCompleteKey(const QString &key)
 {
     const QString type = key.simplified().section(u' ', 0, 0);
     if (type.contains("-cert-"_L1))
         return true; // a certificate has fields of other kinds
-    const auto decoded = QByteArray::fromBase64Encoding(key.simplified().section(u' ', 1, 1).toLatin1(),
-                                                        QByteArray::AbortOnBase64DecodingErrors);
-    QByteArrayView rest = decoded.decoded;
-    QList<QByteArrayView> fields;
-    while (rest.size() >= 4) {
-        const qsizetype length = qFromBigEndian<quint32>(rest.data());
-        if (length > rest.size() - 4)
-            return false;
-        fields.append(rest.sliced(4, length));
-        rest = rest.sliced(4 + length);
-    }
+    const QByteArrayList fields = fieldsOfKey(key);
     const qsizetype count = (type.contains("ed25519"_L1) ? 2 : 3) + (type.startsWith("sk-"_L1) ? 1 : 0);
-    return rest.isEmpty() && fields.size() == count && fields.first() == type.toLatin1();
+    return fields.size() == count && fields.first() == type.toLatin1();
+}
+
+QString whyKeyIsUnusable(const QString &key)
+{
+    constexpr qsizetype fewestRsaBits = 1024; // sshd's RequiredRSASize cannot be lower
+    const QString type = key.simplified().section(u' ', 0, 0);
+    if (isKeyTypeName(type) && type.contains("-cert-"_L1))
+        return KeyReader::tr("This is an SSH certificate, not a public key. Use the .pub file without "
+                             "“-cert” in its name.");
+    if (type != "ssh-rsa"_L1 || !isCompleteKey(key))
+        return {};
+    const qsizetype bits = bitsOfNumber(fieldsOfKey(key).last());
+    return bits >= fewestRsaBits
+               ? QString()
+               : KeyReader::tr("This RSA key has only %1 bits, and sshd requires %2. Create "
+                               "another with “ssh-keygen -t ed25519”.")
+                     .arg(bits)
+                     .arg(fewestRsaBits);
 }
 
 } // namespace csis::rules

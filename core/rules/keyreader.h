@@ -23,4 +23,7 @@ qsizetype indexOfPrivateKey(const QString &text);
 /// Whether the encoded part of a line in the format of OpenSSH has all the fields of its type.
 bool isCompleteKey(const QString &key);
 
+/// Why sshd admits nobody with such a line although it is well formed, and what to do; empty if it is usable.
+QString whyKeyIsUnusable(const QString &key);
+
 } // namespace csis::rules

@@ -3,6 +3,7 @@
 // The snapshots and AMIs that an apply would start from, by what the account answered.
 #include "core/base/remedies.h"
 #include "core/lifecycle/launchsources.h"
+#include "core/live/readiness.h"
 #include "core/rules/areas.h"
 #include "core/rules/findings.h"
 #include "core/rules/ruletext.h"
@@ -91,9 +92,14 @@ void noteUncheckedSources(const Subject &subject, Findings &findings)
         if (const model::Builder *builder =
                 subject.configuration.builder(config::BuilderClass::Runtime, runtime);
             builder && !absent)
-            findings.add(builder->ref(), u"region"_s,
-                         RuleText::tr("Not checked: whether the snapshots and AMIs exist (%1)")
-                             .arg(absent.error().message));
+            findings
+                .add(builder->ref(), u"region"_s,
+                     RuleText::tr("Not checked: whether the snapshots and AMIs exist (%1)")
+                         .arg(absent.error().message))
+                .advice.sentence =
+                live::Readiness{.unchecked = {RuleText::tr("whether the snapshots and AMIs exist")},
+                                .causes = {absent.error().message}}
+                    .uncheckedSentence();
     }
 }
 

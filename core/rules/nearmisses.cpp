@@ -3,6 +3,7 @@
 #include "core/rules/nearmisses.h"
 
 #include "core/aws/efsoptions.h"
+#include "core/model/lastday.h"
 #include "core/model/registry.h"
 #include "core/model/safeguards.h"
 #include "core/rules/facts.h"
@@ -14,6 +15,15 @@
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
+
+namespace {
+
+bool namesDay(const yaml::Entry &entry)
+{
+    return model::LastDay::parse(entry.value.text()).value_or(QDate()).isValid();
+}
+
+} // namespace
 
 bool triesToEndAccess(const model::User &user, const yaml::Entry &entry)
 {
@@ -28,9 +38,9 @@ bool triesToEndAccess(const model::User &user, const yaml::Entry &entry)
     const QString key = entry.key.text().toLower();
     const QString value = entry.value.text().toLower();
     const bool saysNo = value.contains(refusal);
-    if (key.contains(ends))
-        return !saysNo && value != "never"_L1 && !entry.value.isNull();
     const auto isLike = [&](const QString &name) { return model::userKind().keysLike(key).contains(name); };
+    if (key.contains(ends) || (isLike(u"until"_s) && namesDay(entry)))
+        return !saysNo && value != "never"_L1 && !entry.value.isNull();
     return (key.contains(grants) || isLike(u"is_enabled"_s) || isLike(u"managed"_s)) &&
            (saysNo || (!value.contains(u' ') && value.contains(ends)));
 }
@@ -64,10 +74,14 @@ void checkNearMisses(const Subject &subject, Findings &findings)
             continue; // other identity systems have keys of their own
         for (const yaml::Entry &entry : user.node.entries()) {
             if (triesToEndAccess(user, entry))
-                findings.add(user, entry.key,
-                             RuleText::tr("`%1` has no effect, so %2 would keep access. To end it, write "
-                                          "`is_enabled: false`. Otherwise remove the key.")
-                                 .arg(entry.key.text(), user.name));
+                findings.add(
+                    user, entry.key,
+                    (namesDay(entry)
+                         ? RuleText::tr("`%1` has no effect, so %2 would keep access. To end it after that "
+                                        "day, rename the key to `until`.")
+                         : RuleText::tr("`%1` has no effect, so %2 would keep access. To end it, write "
+                                        "`is_enabled: false`. Otherwise remove the key."))
+                        .arg(entry.key.text(), user.name));
         }
     }
     for (const model::Storage &storage : project.storages) {

@@ -1,54 +1,17 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
-// Schedules and ignored tags.
+// Ignored tags.
 #include "core/aws/place.h"
 #include "core/config/runtimes.h"
 #include "core/rules/areas.h"
 #include "core/rules/facts.h"
 #include "core/rules/findings.h"
-
-#include <QTimeZone>
+#include "core/rules/schedulerules.h"
 
 using namespace Qt::StringLiterals;
 
 namespace csis::rules {
 namespace {
-
-// Qt's table of Windows zones is built in, so this reads no file. It lacks a few aliases and new zones.
-bool isKnownTimeZone(const QString &name)
-{
-    return name == "UTC"_L1 || !QTimeZone::ianaIdToWindowsId(name.toUtf8()).isEmpty();
-}
-
-void checkSchedule(Findings &findings, const model::Instance &instance, const model::Schedule &schedule)
-{
-    const auto add = [&](const QString &key, const QString &problem) -> Diagnostic & {
-        return findings.add(instance.ref(), key,
-                            RuleText::tr("instance '%1': %2").arg(instance.name, problem));
-    };
-    if (schedule.start.rightJustified(5, u'0') == schedule.stop.rightJustified(5, u'0'))
-        add(u"schedule"_s, RuleText::tr("a schedule needs `start`, `stop`, or both with different times"));
-    for (const QString &day : schedule.days) {
-        if (!model::weekdays().contains(day))
-            add(u"schedule.days"_s, RuleText::tr("'%1' is not a day; use %2, or a range such as mon-fri")
-                                        .arg(day, model::weekdays().join(u", "_s)));
-    }
-    if (schedule.days.isEmpty() && instance.node.find(u"schedule").find(u"days").isSequence())
-        add(u"schedule.days"_s, RuleText::tr("`days` is empty; name a day, or remove the key for every day"));
-    if (!schedule.timeZone.isEmpty() && !isKnownTimeZone(schedule.timeZone))
-        add(u"schedule.time_zone"_s,
-            RuleText::tr("'%1' is not a known time zone; use an IANA name such as Europe/Berlin")
-                .arg(schedule.timeZone))
-            .severity = schedule.timeZone.contains(u'/') ? Severity::Warning : Severity::Error;
-}
-
-void checkSchedules(const Subject &subject, Findings &findings)
-{
-    for (const model::Instance &instance : subject.configuration.instances) {
-        if (instance.schedule)
-            checkSchedule(findings, instance, *instance.schedule);
-    }
-}
 
 void checkIgnoredTagsOf(const Subject &subject, Findings &findings, const model::AwsRuntime &runtime)
 {

@@ -34,8 +34,15 @@ void checkKeysAreComplete(const Subject &subject, Findings &findings)
 {
     const auto check = [&](const model::ItemRef &item, const QString &list, const QStringList &keys) {
         for (qsizetype i = 0; i < keys.size(); ++i) {
-            if (publicKeyFault(keys[i]).isEmpty() && !isCompleteKey(keys[i]))
-                findings.add(item, item == terraform::settingsRef() ? list : u"%1[%2]"_s.arg(list).arg(i),
+            if (!publicKeyFault(keys[i]).isEmpty())
+                continue;
+            const QString path = item == terraform::settingsRef() ? list : u"%1[%2]"_s.arg(list).arg(i);
+            if (const QString cause = whyKeyIsUnusable(keys[i]); !cause.isEmpty())
+                findings.add(item, path,
+                             RuleText::tr("Nobody can log in with key %1 of `%2`. %3")
+                                 .arg(QString::number(i + 1), list, cause));
+            else if (!isCompleteKey(keys[i]))
+                findings.add(item, path,
                              RuleText::tr("key %1 of `%2` is cut off or damaged, so nobody can log in with "
                                           "it; paste the whole line of the .pub file")
                                  .arg(i + 1)
@@ -141,6 +148,8 @@ QString publicKeyFault(const QString &key)
     const bool known = type == "ssh-ed25519"_L1 || type == "ssh-rsa"_L1 ||
                        type.startsWith("ecdsa-sha2-"_L1) || type.startsWith("sk-ssh-ed25519"_L1) ||
                        type.startsWith("sk-ecdsa-sha2-"_L1);
+    if (const QString cause = known ? QString() : whyKeyIsUnusable(text); !cause.isEmpty())
+        return cause;
     if (!known || !text.section(u' ', 1, 1).startsWith("AAAA"_L1))
         return RuleText::tr("not an OpenSSH public key line (ssh-ed25519/ssh-rsa/ecdsa-sha2-* AAAA...)");
     return {};

@@ -61,7 +61,7 @@ Related Findings::claimant(const model::ItemRef &item, const QString &key, const
 
 const QList<Rule> &allRules()
 {
-    static const QList<Rule> rules = peopleRules() + storageRules() + dataLifecycleRules() + storageStateRules()
+    static const QList<Rule> rules = peopleRules() + lastDayRules() + storageRules() + dataLifecycleRules() + storageStateRules()
         + instanceRules() + imageRules() + policyRules() + placementRules() + stateRules() + aliasRules()
         + releaseRules() + reportRules() + readingRules()
         + executableRules() + accountRules() + stockImageRules() + awsLimitRules() + volumeRules() + moduleCopyRules()

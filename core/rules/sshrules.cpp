@@ -64,11 +64,20 @@ void checkSshPrerequisites(const Subject &subject, Findings &findings)
 void checkPrivateRanges(const Subject &subject, Findings &findings)
 {
     for (const model::Instance &instance : subject.configuration.instances) {
-        QStringList ranges = instance.sshFrom;
-        ranges.removeIf([](const QString &text) {
-            return !model::AddressRange::parse(text).value_or(model::AddressRange()).isPrivate();
-        });
-        if (!ranges.isEmpty())
+        const auto rangesThat = [&](bool (model::AddressRange::*test)() const) {
+            QStringList ranges = instance.sshFrom;
+            ranges.removeIf([&](const QString &text) {
+                return !(model::AddressRange::parse(text).value_or(model::AddressRange()).*test)();
+            });
+            return ranges;
+        };
+        if (const QStringList ranges = rangesThat(&model::AddressRange::isExample); !ranges.isEmpty())
+            findings.add(
+                instance.ref(), model::sshFromKey,
+                RuleText::tr("Nobody reaches instance '%1' from %2, because that is only an example. "
+                             "Write the public range that your network has on the internet.")
+                    .arg(instance.name, ranges.join(u", "_s)));
+        if (const QStringList ranges = rangesThat(&model::AddressRange::isPrivate); !ranges.isEmpty())
             findings.add(instance.ref(), model::sshFromKey,
                          RuleText::tr("Nobody reaches instance '%1' from %2, because that is private. Write "
                                       "the public range that your network has on the internet.")
@@ -81,7 +90,7 @@ void checkRestarts(const Subject &subject, Findings &findings)
     for (const model::Instance &instance : subject.configuration.instances) {
         if (!opensSsh(instance))
             continue;
-        if (instance.schedule ? instance.schedule->start.isEmpty() : instance.idleMinutes > 0)
+        if (instance.schedule ? !instance.schedule->hasStart() : instance.idleMinutes > 0)
             findings.add(
                 instance.ref(), instance.schedule ? u"schedule"_s : u"idle_stop"_s,
                 RuleText::tr("Instance '%1' stops by itself, and users without an AWS identity cannot "

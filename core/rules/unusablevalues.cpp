@@ -144,21 +144,29 @@ private:
 
     void checkSchedule(const model::Instance &instance, const model::Schedule &schedule)
     {
-        constexpr int halfDay = 12 * 60 * 60;
         const yaml::Node node = instance.node.find(u"schedule");
         if (isEmptyText(node.find(u"time_zone")))
             m_findings.add(instance.ref(), u"schedule.time_zone"_s,
                            tr("`time_zone` is empty. Write a name such as Europe/Berlin or UTC."));
-        if (schedule.stop.rightJustified(5, u'0') >= schedule.start.rightJustified(5, u'0'))
+        checkStopTime(instance, {schedule.start, schedule.stop}, node);
+        for (qsizetype i = 0; i < schedule.periods.size(); ++i)
+            checkStopTime(instance, schedule.periods[i], node.find(u"periods").items().value(i));
+    }
+
+    void checkStopTime(const model::Instance &instance, const model::SchedulePeriod &period,
+                       const yaml::Node &node)
+    {
+        constexpr int halfDay = 12 * 60 * 60;
+        if (!period.stopsNextDay())
             return;
         // "05:00" and 5am are clear, but "5:00" may mean the afternoon.
         const Position at = node.find(u"stop").range().begin;
         const QString written = yaml::at(m_written, yaml::pathAt(m_written, at.line, at.column)).text();
         const QTime afternoon = QTime::fromString(written, u"H:mm").addSecs(halfDay);
-        const QTime start = QTime::fromString(schedule.start, u"H:mm");
+        const QTime start = QTime::fromString(period.start, u"H:mm");
         if (written.size() == 4 && !written.startsWith(u'0') && afternoon.isValid() && start.isValid() &&
             start < afternoon)
-            m_findings.add(instance.ref(), u"schedule.stop"_s,
+            m_findings.add(instance, node.find(u"stop"),
                            tr("This stops it the next morning. Add pm for the same day, or am if you mean "
                               "the morning."));
     }

@@ -70,7 +70,7 @@ QStringList listedPorts(const QList<ExpectedItem> &forecast, const QString &root
     QStringList ports;
     for (const ExpectedItem &item : forecast) {
         for (const SettingChange &change : item.root == root ? item.settings : QList<SettingChange>()) {
-            if (change.key == events::openedPortKey)
+            if (change.key == events::openedPortKey && item.kind.isEmpty())
                 ports.append(change.before);
             if (change.key != model::internalPortsKey)
                 continue;

@@ -238,6 +238,15 @@ struct Review
         return remaining ? !remaining->isEmpty() : !std::ranges::all_of(rows, &ChangeRow::isApplicable);
     }
 
+    /// Whether the storage of that name is archived, which loses none of its data.
+    bool archives(const QString &name) const
+    {
+        const auto isNamed = [&](const ChangeRow &row) { return row.item.name == name; };
+        const auto row = std::ranges::find_if(rows, isNamed);
+        return std::ranges::count_if(rows, isNamed) == 1 && row->verb == pending::Verb::Archive &&
+               row->weight() != pending::ChangeLine::Weight::Loss;
+    }
+
     /// The names that the user must type to approve the `approvable` plans.
     QStringList namesToConfirm() const
     {

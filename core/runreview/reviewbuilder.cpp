@@ -425,6 +425,11 @@ void ReviewBuilder::addCosts(Review &review) const
         if (review.status != Review::Status::AwaitingApproval)
             total = total.value_or(cost::Difference()) += priceOf(one);
     }
+    // The snapshot of a deleted volume is a side effect, so no plan has its price.
+    for (const events::PendingItem &one : forecast().items) {
+        if (one.snapshotMonthly > 0 && total && differences.contains(one.ref()))
+            total->addsUsage = differences[one.ref()].addsUsage = true;
+    }
     review.priceSources.removeDuplicates();
     for (ItemChanges &item : review.items)
         item.cost = differences.value(item.item);

@@ -61,13 +61,13 @@ QString markdownDiff(const QString &heading, const QList<gate::Attribute> &attri
     return markdownBlock(lines.join(u'\n'), u"diff"_s);
 }
 
-QStringList markdownItem(const ItemChanges &item)
+QStringList markdownItem(const ItemChanges &item, const Review &review)
 {
     QStringList parts{
         u"### %1: %2"_s.arg(ReviewText::action(item.action), markdownText(ReviewText::item(item.item)))};
     if (item.blocked)
         parts.append(u"**%1**"_s.arg(ReviewText::tr("Blocked by the gate.")));
-    if (item.destroysData)
+    if (item.destroysData && !review.archives(item.item.name))
         parts.append(u"**%1**"_s.arg(ReviewText::tr("This change destroys data.")));
     QStringList notes = item.notes;
     if (!item.cost.isEmpty())
@@ -477,7 +477,7 @@ QString ReviewText::markdown(const Review &review)
     if (!review.items.isEmpty())
         parts.append(u"## "_s + tr("Changes"));
     for (const ItemChanges &changes : review.items)
-        parts += markdownItem(changes);
+        parts += markdownItem(changes, review);
     if (!review.drift.isEmpty())
         parts.append(u"## "_s + tr("Drift"));
     for (const ResourceDrift &drift : review.drift)

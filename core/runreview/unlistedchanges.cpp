@@ -94,6 +94,17 @@ bool followsFromItem(const QString &path, const events::PendingItem &listed)
     return !listed.formerName.isEmpty() && named.contains(path);
 }
 
+// Someone has opened them in AWS, in the instance's own security group.
+bool closesListedPorts(const ResourceChange &group, const events::PendingItem &listed)
+{
+    return !group.ports.closed.isEmpty() && group.ports.opened.isEmpty() &&
+           std::ranges::all_of(group.ports.closed, [&](const QString &port) {
+               return std::ranges::any_of(listed.settings, [&](const SettingChange &one) {
+                   return one.key == events::openedPortKey && one.before == port;
+               });
+           });
+}
+
 bool isListedResource(const ResourceChange &change, const events::PendingItem &listed)
 {
     const QString address = addressInModule(change);
@@ -194,6 +205,8 @@ QList<SettingChange> unlistedChanges(const ItemChanges &planned, const events::P
             continue;
         }
         for (const gate::Attribute &attribute : change.attributes) {
+            if (attribute.path.startsWith("ingress"_L1) && closesListedPorts(change, listed))
+                continue;
             const QString tag = tagKey(attribute.path);
             const QString path = tag.isEmpty() ? addressInModule(change) + u'.' + attribute.path : tag;
             const QString key = keyOfAttribute(change, attribute.path);

@@ -219,6 +219,11 @@ void Binder::wrongType(const yaml::Node &node, const Field &field, const QString
 
 std::optional<QString> Binder::textOf(const yaml::Node &node, const Field &field)
 {
+    if (node.isMapping() && node.size() == 1 && node.style() != yaml::Style::Flow && node.entries().first().key.text().contains(u' ')) {
+        report(u"schema.type"_s, Severity::Error,
+               Say::tr("%1: `%2` must be a text, but YAML reads it as a mapping because of its colon. Put the whole value in quotes.").arg(subject(), pathTo(field)), node);
+        return std::nullopt;
+    }
     if (!node.isScalar()) {
         wrongType(node, field, Say::tr("a text"));
         return std::nullopt;

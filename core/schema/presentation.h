@@ -19,6 +19,7 @@ enum class Control {
     Weekdays,
     TimeOfDay,
     TimeZone,
+    Date, ///< in ISO 8601; the entries of a list can be ranges
     PublicKeys,
     Script,
     Words, ///< a list of which several entries can be typed at once

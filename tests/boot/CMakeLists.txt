@@ -36,7 +36,7 @@ csis_test(switch_offline PYTHON test_switch_offline.py NEEDS cs-image-system TIM
 csis_test(reconciler_switch PYTHON test_switch.py NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 250)
 csis_test(leaving PYTHON test_leaving.py NEEDS cs-image-system LABELS long TIMEOUT 1200)
 
-foreach(subject disks access boot homes launch work packages ssh apart)
+foreach(subject disks access boot homes launch work packages ssh apart people)
   csis_test(reconciler_${subject} PYTHON test_reconciler_${subject}.py NEEDS cs-image-system LABELS e2e TIMEOUT 900)
 endforeach()
 csis_test(reconciler_seeded PYTHON test_reconciler_seeded.py NEEDS cs-image-system LABELS e2e TIMEOUT 3000)

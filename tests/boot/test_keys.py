@@ -51,6 +51,7 @@ VALUES = {
     "address": "https://localhost/b", "lock_address": "https://localhost/b", "unlock_address": "https://localhost/b", "version": ">= 5.1",
     "ami_id": "ami-12345678", "update_method": "PUT", "lock_method": "PUT", "unlock_method": "PUT", "lifecycle": {"ia_days": 7}, "every_hours": 12,
     "shell": "/bin/zsh", "internal_ports": [5432], "ssh_from": ["192.0.2.0/24"],
+    "first_day": "2027-02-15", "last_day": "2027-05-28", "days_off": ["2027-05-06"],
     "session_mechanism": "", "account_id": "210987654321", "mount_point": "/other", "gid": 7001, "uid": 7001,
     "availability_zone": "us-east-2b", "architecture": "arm64", "home": "other", "idle_stop": "1h", "mount_root": "/mnt", "users": ["alice"],
 }  # fmt: skip
@@ -165,6 +166,7 @@ class Keys(ProjectTest):
             entry |= {
                 "stock_image": {"ami_id": "ami-11111111", "preinstalled": ["efs"]},
                 "schedule": {"start": "08:00", "stop": "19:00", "time_zone": "UTC"},
+                "periods": {"start": "20:00", "stop": "21:00"},
                 "availability_zones": {"name": "us-east-2a", "is_default": True},
             }.get(key, {})
             entry |= {"role_arn": "first"} if key.startswith("assume_role") else {}

@@ -89,6 +89,10 @@ class Watched(Workstation):
             self.assertEqual(session.stdout.readline(), b"in\n")
             self.assertEqual(self.status("--logins")["logins"], ["bob", "csisadmin"])
             self.cli("verify", "instance", "analysis")
+        self.output("csisadmin", "sudo systemctl start --wait csis-homes")
+        time.sleep(60 + MINUTE)  # the watch records logins once in a real minute
+        bob = next(one for one in json.loads(self.cli("access", "--people", "--json").stdout)["people"] if one["user"] == "bob")
+        self.assertTrue(bob["last_login"] and bob["home_bytes"], bob)
         self.assertNotIn("logins", "".join(path.read_text() for path in (self.project / "meta-state").glob("*.yaml")))
 
         self.edit(FILE, "idle_stop: 30d", "idle_stop: 10m")

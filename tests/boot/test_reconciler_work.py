@@ -264,5 +264,32 @@ print(minute)"""
         self.assertEqual(self.minutes_until_stop("pass"), 2 * 60 + 6)
         self.assertIn("cannot measure the GPU", json.dumps(self.request()["problems"]))
 
+    def warnings_during(self, first_minute, count):
+        """What the terminals get, and the notice at the end, on a simulated clock."""
+        script = f"""
+__name__ = "test"
+exec(open("/usr/local/sbin/csis-reconcile").read())
+import calendar
+write_to = lambda devices, text: print(text.strip(chr(7)))
+warner, start = StopWarner(), calendar.timegm(time.strptime("{first_minute}", "%Y-%m-%d %H:%M"))
+for minute in range({count}):
+    warner.check(Declaration(State().text), start + 60 * minute + 20)
+print("notice:", read("/run/csis-idle/stop-notice"))"""
+        return self.sh(f"mkdir -p /run/csis-idle; python3 - <<'END'{script}\nEND").splitlines()
+
+    def test_a_scheduled_stop_is_announced_twice_in_its_time_zone(self):
+        night = {"start": "22:00", "stop": "00:05", "days": ["fri"]}
+        self.settings = {"schedule": {"stop": "12:00", "days": ["mon"], "periods": [night], "time_zone": "US/Eastern"}}
+        self.launch()
+        self.assertIn("stops America/New_York 00:05@sat 12:00@mon", self.request()["upkeep"]["entries"])
+        text = "This instance stops in {} minutes, at {} (America/New_York), by its schedule. Save your work."
+        for day, clock in (("2027-01-11", "12:00"), ("2027-07-12", "12:00"), ("2027-01-16", "00:05")):
+            self.assertEqual(self.warnings_during(day + " 00:00", 24 * 60), [text.format(15, clock), text.format(2, clock), "notice:"])
+        self.assertEqual(self.warnings_during("2027-01-12 00:00", 24 * 60), ["notice:"])
+        self.assertEqual(self.warnings_during("2027-07-12 15:50", 3), [text.format(10, "12:00"), "notice: " + text.format(8, "12:00")])
+
+        self.sh("rm /usr/share/zoneinfo/America/New_York")
+        self.assertIn("add tzdata to `packages`", json.dumps(self.request()["problems"]))
+
 
 main_with_root()

@@ -120,7 +120,7 @@ class AddUsers(ClassProject):
         self.cli("validate")
 
         late = "".join(",".join(row) + "\n" for row in [*rows, ["26", "", "late", "late"]])
-        self.assertIn("25 people on the list are in the project already", self.add_list(late))
+        self.assertIn("26 rows: 1 new, 25 already there.", self.add_list(late))
         self.assertEqual(list(self.added()), [*expected, "late"])
 
     def test_a_pasted_list(self):

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """`add user --from` with lists as forms, course systems and spreadsheets save them."""
 
+import itertools
 import json
 import unittest
 
@@ -11,6 +12,7 @@ from test_add_users import FILE, ClassProject, key_of
 K1, K2 = key_of("hub-one"), key_of("hub-two")
 BOTH = {"stud1": {"public_keys": [K1]}, "stud2": {"public_keys": [K2]}}
 CLASSROOM = '"identifier","github_username","github_id","name"\n"stud1","hub-one","4000001",""\n"stud2","hub-two","4000002",'
+CANVAS = "Student,ID,SIS User ID,SIS Login ID,Section"
 EXPORTS = {
     "GitHub Classroom": f'{CLASSROOM}"Student Two"\n',
     "GitHub Classroom with a nickname": f'{CLASSROOM}"nickname"\n',
@@ -26,6 +28,15 @@ EXPORTS = {
     "Overall average,,-,\n",
     "Canvas": "Student,ID,SIS User ID,SIS Login ID,Section,Key (17)\n    Points Possible,,,,,\n"
     f'"One, Student",11,u901,stud1,bio101,{K1}\n"Two, Student",12,u902,stud2,bio101,{K2}\n',
+    "Canvas with its test student": f"{CANVAS},Key (17),Score\n    Points Possible,,,,,0.00,(read only)\n"
+    f'"One, Student",11,u901,stud1,bio101,{K1},\n"Two, Student",12,u902,stud2,bio101,{K2},\n"Student, Test",199,,{"ab12" * 10},bio101,,\n',
+    "a test student whose login is valid": f'{CANVAS},Key\n"Prueba, Estudiante",199,,{"ab12" * 8},bio101,\n'
+    f'"One, Student",11,u901,stud1,bio101,{K1}\n"Two, Student",12,u902,stud2,bio101,{K2}\n',
+    "Brightspace": f"OrgDefinedId,Username,Key,End-of-Line Indicator\n#901,#stud1,{K1},#\n#902,#stud2,{K2},#\n",
+    "teams": f"Email,Team,SSH key\nstud1@example.edu,team1,{K1}\nstud2@example.edu,team2,{K2}\n",
+    "a form that was sent twice": f"Time,Email,Key\n9:15,stud1@example.edu,{K1}\n9:16,stud2@example.edu,\n"
+    f"9:17,Stud1@example.edu,{K1} me@pc\n9:18,stud2@example.edu,{K2}\n",
+    "two files in one": f"login,key\nstud1,{K1}\nlogin,key\nstud2,{K2}\n",
     "addresses as logins": f"login,key\nstud1@example.edu,{K1}\nStud2@example.edu,{K2}\n",
     "a total": f"login,key\nstud1,{K1}\nstud2,{K2}\n,\nTotal,2\n",
     "a heading": f"Students\nstud1 {K1}\nstud2@example.edu {K2}\nTotal: 2\n",
@@ -43,6 +54,65 @@ class ClassLists(ClassProject):
     def assert_rejected(self, text, cause, *options):
         self.assertIn(cause, self.add_list(text, *options, code=1))
         self.assertEqual(self.read(FILE), self.original)
+
+    def results(self, text: str, *options: str, code: int = 0) -> list[tuple[int, str, str]]:
+        rows = json.loads(self.cli("add", "user", "--from", "-", "--json", *options, answers=text, code=code).stdout)["rows"]
+        return [(row["row"], row["name"], row["result"]) for row in rows]
+
+    def test_every_row_has_a_result(self) -> None:
+        self.add_list(f"there {key_of('there')}\nkeyless\nleft\n")
+        before = self.read(FILE)
+        text = (
+            f"BIO 101,\nlogin,key\nstud1,{K1}\nstud1,{K1}\n# late\nstud2,{K2[:-4]}\nroot,\nthere,{key_of('there')}\n"
+            f"keyless,{K2}\nstud3,github:unknown\nTotal,7\n"
+        )
+        self.assertIn("again with --skip-bad-rows", self.add_list(text, code=1))
+        self.assertEqual(
+            self.results(text, "--skip-bad-rows", "--dry-run", code=4),
+            [
+                (1, "", "skipped"),
+                (3, "stud1", "new"),
+                (4, "stud1", "duplicate"),
+                (5, "", "skipped"),
+                (6, "stud2", "bad"),
+                (7, "root", "bad"),
+                (8, "there", "existing"),
+                (9, "keyless", "updated"),
+                (10, "stud3", "bad"),
+                (11, "", "skipped"),
+            ],
+        )
+        self.assertEqual(self.read(FILE), before)
+        shown = self.add_list(text, "--skip-bad-rows", code=4)
+        self.assertIn("10 rows: 1 new, 1 updated, 1 already there, 1 duplicate, 3 skipped, 3 bad.", shown)
+        self.assertRegex(shown, r"not on the list, and stay in the project: left\.\n.*remove user left`")
+        self.assertEqual(list(self.added()), ["there", "keyless", "left", "stud1"])
+        self.assertEqual(self.added()["keyless"], {"public_keys": [K2]})
+        self.add_list("stud4\n", "--skip-bad-rows")
+        self.assertIn("Nobody was added", self.add_list("root\n", "--skip-bad-rows", code=1))
+
+    def test_a_person_is_never_taken_for_a_caption(self) -> None:
+        good = ['"One, Student",11,u901,stud1,bio101', '"Two, Student",12,u902,stud2,bio101']
+        for login, place in itertools.product(("21abc4", "214", ""), range(3)):
+            with self.subTest(login=login, place=place):
+                rows = [*good[:place], f'"Three, Student",13,u903,{login},bio101', *good[place:]]
+                self.assertIn((place + 2, "", "bad"), self.results("\n".join([CANVAS, *rows]), code=1))
+        self.assertEqual(self.results("21abc4\nstud1\n214455\n", code=1), [(1, "", "bad"), (2, "stud1", "new"), (3, "", "bad")])
+        self.assert_rejected("\n".join([good[0], CANVAS, good[1]]), "Row 1 (stud1): This row is above the header")
+        self.assert_rejected(f"login,key\n#stud1,{K1}\nstud2,{K2}\n", "The cell in “login” is “#stud1”")
+
+    def test_of_two_different_answers_neither_is_taken(self) -> None:
+        for rows in (f"stud1@example.edu,{K1}\nstud1@example.edu,{K2}", f"stud1@example.edu,\nstud1@example.org,{K2}"):
+            results = self.results(f"email,key\n{rows}\nother@example.edu,\n", "--skip-bad-rows", "--dry-run", code=4)
+            self.assertEqual(results, [(2, "stud1", "bad"), (3, "stud1", "bad"), (4, "other", "new")])
+
+    def test_a_last_day_for_everyone_but_the_teacher(self) -> None:
+        self.add_list("stud1\n", "--until", "2098-01-31")
+        self.assertIn("changes from 2098-01-31 to 2099-06-30", self.add_list("owner\nstud1\nstud2\n", "--until", "2099-06-30"))
+        self.assertEqual({name: str(user["until"]) for name, user in self.added().items()}, {"stud1": "2099-06-30", "stud2": "2099-06-30"})
+        self.assertTrue(self.read(FILE).startswith(self.original))
+        for day in ("2020-06-30", "6/7/2099", "never", ""):
+            self.assertIn("--until", self.add_list("stud3\n", "--until", day, code=2))
 
     def test_exports(self):
         for name, text in EXPORTS.items():
@@ -68,7 +138,7 @@ class ClassLists(ClassProject):
     def test_the_choice_and_the_skipped_rows_are_shown(self):
         lines = self.add_list(EXPORTS["Canvas"]).splitlines()
         self.assertEqual(lines[0], "Columns: Login name from “SIS Login ID”; SSH key from “Key (17)”.")
-        self.assertIn("These rows are not read as people: 2 (Points Possible).", lines)
+        self.assertRegex(lines[3], r"^2 +skipped +“Points Possible” is read as a title or a total\.$")
 
     def test_an_option_overrides_the_choice(self):
         self.add_list(EXPORTS["Google Forms"], "--column", "login=email address", "--column", "key=none")
@@ -80,6 +150,7 @@ class ClassLists(ClassProject):
 
     def test_an_ambiguous_list_adds_nobody(self):
         self.assert_rejected(f"A,B,C\nstud1,red,{K1}\nstud2,blue,{K2}\n", "login names: “A”, “B”. Choose with --column login=")
+        self.assert_rejected(f"Email,Tiimi,Key\nstud1@example.edu,red,{K1}\nstud2@example.edu,blue,{K2}\n", "login names: “Email”, “Tiimi”")
         self.assert_rejected(f"Who,What\nStudent One,{K1}\n", "No column has login names")
         self.assert_rejected(f"login,key\nstud1,{K1}\nStudent Two,{K2}\n", "The cell in “login” is “Student Two”")
         two = f"login,key,old\nstud1,{K1},{K2}\n"
@@ -90,7 +161,7 @@ class ClassLists(ClassProject):
     def test_keys_reach_the_users_who_have_none(self):
         self.add_list("Email\nstud1@example.edu\nstud2@example.edu\n")
         self.assertEqual(self.added(), {"stud1": {}, "stud2": {}})
-        self.assertIn("Gave keys to 2 users", self.add_list(EXPORTS["Microsoft Forms"]))
+        self.assertIn("Updated 2 users", self.add_list(EXPORTS["Microsoft Forms"]))
         self.assertEqual(self.added(), BOTH)
         self.assertIn("with other keys or rights", self.add_list(f"stud1 {K2}\n", code=1))
         self.assertIn("with other keys or rights", self.add_list(f"owner {K2}\n", code=1))

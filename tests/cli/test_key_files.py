@@ -13,8 +13,13 @@ from support import ProjectTest
 from terminal import on_terminal
 from test_add_users import FILE, key_of
 
-FIELDS = (b"ssh-rsa", b"\x01\x00\x01", b"\x00" + hashlib.shake_128(b"modulus").digest(384))
-ENCODED = base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in FIELDS)).decode()
+
+def encoded_rsa(bits: int) -> str:
+    fields = (b"ssh-rsa", b"\x01\x00\x01", b"\x00\xc1" + hashlib.shake_128(b"modulus").digest(bits // 8 - 1))
+    return base64.b64encode(b"".join(struct.pack(">I", len(one)) + one for one in fields)).decode()
+
+
+ENCODED = encoded_rsa(3072)
 RSA, ONE, TWO = f"ssh-rsa {ENCODED}", key_of("one"), key_of("two")
 PUTTY = "\r\n".join(
     ["---- BEGIN SSH2 PUBLIC KEY ----", 'Comment: "a long \\', 'one"', *textwrap.wrap(ENCODED, 64), "---- END SSH2 PUBLIC KEY ----", ""]
@@ -22,6 +27,7 @@ PUTTY = "\r\n".join(
 READABLE = {
     "PuTTY": (PUTTY.encode(), [RSA]),
     "PuTTY on one line": (PUTTY.replace("\r\n", " ").encode(), [RSA]),
+    "the shortest RSA key": (f"ssh-rsa {encoded_rsa(1024)}".encode(), [f"ssh-rsa {encoded_rsa(1024)}"]),
     "UTF-16": (f"{ONE} stud1@pc\r\n".encode("utf-16"), [ONE]),
     "wrapped": ("\n".join(textwrap.wrap(f"{RSA} stud1@pc", 80)).encode(), [RSA]),
     "wrapped near its end": (f"{ONE[:76]}\n{ONE[76:]} stud1@pc".encode(), [ONE]),
@@ -35,6 +41,8 @@ REJECTED = {
     f'from="10.0.0.0/8",command="echo hi" {ONE}': "has options",
     f"restrict {ONE}": "has options",
     f"host.example.org {ONE}": "other text before",
+    f"ssh-rsa {encoded_rsa(768)}": "only 768 bits",
+    "ssh-ed25519-cert-v01@openssh.com AAAAIHNzaC1lZDI1NTE5LWNlcnQtdjAxQG9wZW5zc2guY29t": "SSH certificate",
     "ssh-dss AAAAB3NzaC1kc3M=": "DSA key",
     f"PuTTY-User-Key-File-3: ssh-rsa\nPublic-Lines: 1\n{ENCODED}\nPrivate-Lines: 1\nAAAAsecret\n": "private key",
     "# nothing yet\n": "not an SSH public key",
@@ -69,6 +77,17 @@ class KeyFiles(ProjectTest):
                 self.assertIn(cause, self.init("other", "--ssh-key", "id.pub", code=1))
                 self.assertFalse((self.home / "other").exists())
                 self.assertIn(cause, self.cli("--root-dir", "lab", "add", "user", "stud1", "--ssh-key", "id.pub", code=1).text)
+
+    def test_keys_that_are_typed_into_the_project(self) -> None:
+        self.init("lab", "--user", "stud1")
+        project = self.read(f"lab/{FILE}")
+        for key, cause, code in (
+            (f"ssh-rsa {encoded_rsa(768)}", "only 768 bits", 0),
+            ("ssh-rsa-cert-v01@openssh.com AAAAHHNzaC1yc2EtY2VydC12MDFAb3BlbnNzaC5jb20=", "SSH certificate", 1),
+            (f"{ONE} laptop:", "Put the whole value in quotes", 1),
+        ):
+            self.write(f"lab/{FILE}", project.replace("public_keys: []", f"public_keys:\n      - {key}"))
+            self.assertIn(cause, self.cli("--root-dir", "lab", "validate", code=code).text)
 
     def test_init_rejects_what_would_not_validate(self):
         for options, cause in (

@@ -32,13 +32,14 @@ class SshFrom(ProjectTest):
         }.items():
             with self.subTest(value):
                 self.declare(f"ssh_from: {value}")
-                self.assertEqual(self.problems(), [])
+                problems = ["is only an example" in one["message"] for one in self.problems()]
+                self.assertEqual(problems, [True] if "192.0.2.0/24" in ranges else [])
                 module = self.generate("*instance-room.tf")
                 self.assertEqual(re.findall(r'"([\d.]+/\d+)"', module), ranges)
                 self.assertEqual('"ssh keys"' in module, bool(ranges))
 
     def test_each_mistake_is_one_problem_with_its_fix(self):
-        many = [f"198.51.100.{number}" for number in range(61)]
+        many = [f"198.51.101.{number}" for number in range(61)]
         for keys, top, severity, says in [
             ("ssh_from: true", "", "error", "'true' is not an address range"),
             ("ssh_from: campus.example.org", "", "error", "such as 192.0.2.0/24"),

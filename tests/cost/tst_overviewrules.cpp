@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/aws/iampolicy.h"
 #include "core/aws/policydocument.h"
+#include "core/model/timetable.h"
 #include "core/overview/health.h"
 #include "core/overview/overviewtext.h"
 #include "core/overview/usageestimator.h"
@@ -58,11 +59,11 @@ private Q_SLOTS:
     {
         const QStringList workdays = model::weekdays().first(5);
         const QDateTime fridayNight = at("2027-03-26T20:00:00Z"); // summer time begins that weekend
-        QCOMPARE(nextStop({u"08:00"_s, u"19:00"_s, workdays, u"Europe/Berlin"_s}, fridayNight),
+        QCOMPARE(model::nextStop({u"08:00"_s, u"19:00"_s, workdays, u"Europe/Berlin"_s}, fridayNight),
                  at("2027-03-29T17:00:00Z"));
-        QCOMPARE(nextStop({u"20:00"_s, u"06:00"_s, workdays, u"UTC"_s}, fridayNight.addSecs(6LL * 3600)),
+        QCOMPARE(model::nextStop({u"20:00"_s, u"06:00"_s, workdays, u"UTC"_s}, fridayNight.addSecs(6LL * 3600)),
                  at("2027-03-27T06:00:00Z"));
-        QVERIFY(!nextStop({u"08:00"_s, {}, {}, u"UTC"_s}, fridayNight).isValid());
+        QVERIFY(!model::nextStop({u"08:00"_s, {}, {}, u"UTC"_s}, fridayNight).isValid());
     }
 
     void aTypeThatWasChangedInAwsCountsFromTheLastStart()

@@ -15,7 +15,7 @@ namespace {
 
 const QByteArray resource = R"(
     contents:
-      accounts: {first: {settings: 1f, sudo: true, keys: [2e], details: d, key_ends: [k]}}
+      accounts: {first: {settings: 1f, sudo: true, keys: [2e], details: d, key_ends: [k], until: u}}
       fetches_accounts: true
       reconciler: true
       report: {time: t, userdata: running, confirmed: true, simulated: true, problems: [p], notices: [note], disks: {data: {used: 1, total: 2}}}
@@ -29,6 +29,7 @@ const QByteArray resource = R"(
     file: entries.yaml
     final_snapshot: true
     former_names: [older]
+    former_settings: [{key: size, value: '10', until: t}]
     groups: [team]
     id: vol-1
     moved_from: [old]

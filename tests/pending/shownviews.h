@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cost/costtext.h"
 #include "core/overview/overviewtext.h"
 #include "widgets/effect/pendinglines.h"
 #include "widgets/overview/rowcells.h"
@@ -38,7 +39,7 @@ inline QMap<QByteArray, QString> shownViews(const rules::Verdict &verdict,
         const shell::RowCells cells(summary, live, row);
         shown["State"] += QStringList{row.item.name,
                                       OverviewText::type(row),
-                                      cells.cell(shell::RowCells::Cost).detail,
+                                      row.monthly ? cost::CostText::amount(*row.monthly) : QString(),
                                       OverviewText::backup(row, facts.now),
                                       OverviewText::stopping(row, facts.now),
                                       cells.note().detail,

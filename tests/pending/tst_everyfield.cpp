@@ -24,8 +24,8 @@ QByteArray fullProject()
            labProject()
                .replace("instances:\n", "  - {name: files, type: s3, backup: true, lifecycle: {expire_days: "
                                         "90}}\n  - {name: spare}\ninstances:\n")
-               .replace("name: web,",
-                        "name: web, schedule: {start: '08:00', stop: '18:00', time_zone: UTC},");
+               .replace("name: web,", "name: web, schedule: {start: '08:00', stop: '18:00', time_zone: UTC, "
+                                      "periods: [{start: '05:00', stop: '07:00'}]},");
 }
 
 /// YAML to try for a field, from its description and from texts of many forms. The first valid one that does
@@ -41,7 +41,7 @@ QStringList valuesFor(const schema::Field &field, const config::Configuration &p
         return {u"{other: value}"_s, u"{expire_days: 120}"_s, u"{ia_days: 30}"_s};
     if (field.type != FieldType::Choice && !field.isReference())
         values +=
-            u"other|t3.large|/other|'09:00'|Europe/"
+            u"other|t3.large|/other|'09:00'|'06:30'|2027-02-15|Europe/"
             u"Berlin|2h|us-east-2b|us-west-2|subnet-0a1b2c3d|vpc-0a1b2c3d|sg-0a1b2c3d|snap-0a1b2c3d|fs-"
             u"0a1b2c3d|ami-0a1b2c3d|"
             "s3://other|arn:aws:iam::aws:policy/other|192.0.2.0/24|"

@@ -29,6 +29,7 @@ QString neighborsIn(const QString &path)
         {u"instances"_s, u"name: web"_s},
         {u"instances.storages"_s, u"name: data"_s},
         {u"instances.schedule"_s, u"start: 8am\nstop: 7pm\ntime_zone: UTC"_s},
+        {u"instances.schedule.periods"_s, u"start: 8pm\nstop: 9pm"_s},
         {u"removed"_s, u"kind: storage\nname: old\nid: vol-0123456789abcdef0"_s}};
     return lines.value(path);
 }
@@ -194,7 +195,7 @@ private Q_SLOTS:
             {"instances.home", "''", "error.*loses the home"},
             {"instances.home", "", "error.*is empty"},
             {"users.enabled", "false", "error.*would keep access"},
-            {"users.expires", "2026-01-01", "error.*would keep access"},
+            {"users.expires", "2026-01-01", "error.*would keep access.*`until`"},
             {"storages.final_snapshot", "true", "error.*no copy", "type: s3"},
             {"config.explicit_removals", "true", "error.*explicit_removal"},
             {"instances.protect", "true", "warning.*ephemeral", "ephemeral: true"},

@@ -232,7 +232,8 @@ class Term(Classroom):
 
         self.cli("remove", "user", "stud3", "stud4")
         self.settle(set(range(30)) - {3, 4})
-        self.assertIn("are skipped: stud3, stud4.", self.cli("add", "user", "--from", self.export_form(33)).text)
+        grown = self.cli("add", "user", "--from", self.export_form(33)).text
+        self.assertEqual(re.findall(r"(\w+) +skipped +This user was removed", grown), ["stud3", "stud4"])
         self.settle(set(range(33)) - {3, 4})
 
         self.assertIn("Removed 31 users", self.cli("remove", "user", "--from", self.export_form(33)).text)

@@ -118,7 +118,7 @@ class Accounts(OnS3, Team, Everyday):
         self.cli("start", "web")
         self.plan()
         self.assertIn("stopped and started", self.review())
-        self.assertRegex(self.notes(self.apply()), r"\ANot checked: the vCPU quotas .*\Z")  # and nothing is pending
+        self.assertRegex(self.notes(self.apply()), r"\ANot checked: the vCPU quotas\. [^:]*\Z")  # and nothing is pending
 
     def test_05_without_live_updates_a_removal_is_never_a_match(self):
         self.change("cfg/_config.yml", "live_updates: true", "live_updates: false")
@@ -268,6 +268,26 @@ class StatelessSchedules(WithoutState, Everyday):
         self.assertEqual((run.count("create", "replace"), run.count("destroy")), (0, 2))
         self.assertNotIn("csis_users_2", [tag["Key"] for tag in self.instance()["Tags"]])
         self.assertEqual(list(self.schedules()), [f"csis-{self.running()[0]}-stop"])
+
+        # A term adds and removes only schedules, also for months that have passed.
+        (instance,) = self.running()
+        term = {"first_day": "2026-12-07", "last_day": "2027-01-15", "days_off": ["2026-12-21..2027-01-03"]}
+        periods = [{"start": "08:00", "stop": "12:00", "days": ["mon"]}]
+        self.set("instances", "web", schedule={"stop": "19:00", "time_zone": "US/Eastern", "periods": periods, **term})
+        self.assertEqual(self.apply().count("replace", "destroy"), 0)
+        found = {name.removeprefix(f"csis-{instance}-"): one for name, one in self.schedules().items()}
+        self.assertEqual(
+            {name: (one["ScheduleExpression"], one["Target"]["Arn"].rpartition(":")[2]) for name, one in found.items()},
+            {
+                "start-0800-2026-12": ("cron(0 8 7,14 12 ? 2026,2096)", "startInstances"),
+                "start-0800-2027-01": ("cron(0 8 4,11 1 ? 2027,2096)", "startInstances"),
+                "stop-1200": ("cron(0 12 ? * MON *)", "stopInstances"),
+                "stop": ("cron(0 19 ? * * *)", "stopInstances"),
+            },
+        )
+        self.set("instances", "web", schedule={"stop": "19:00", "time_zone": "UTC"})
+        self.apply()
+        self.assertEqual((self.running(), list(self.schedules())), ([instance], [f"csis-{instance}-stop"]))
 
 
 class Import(Everyday):

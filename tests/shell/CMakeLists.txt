@@ -27,6 +27,9 @@ csis_test(shell_add_users WIDGETS SIMULATED SOURCES tst_addusers.cpp userinput.h
 csis_test(shell_shorthands WIDGETS SOURCES tst_shorthands.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_removals WIDGETS SOURCES tst_removals.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system)
 csis_test(shell_remove_users WIDGETS SIMULATED SOURCES tst_removeusers.cpp userinput.h sheets.h USES csis_tests_studio)
+csis_test(shell_people WIDGETS SIMULATED SOURCES tst_people.cpp loopwatch.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow
+  TIMEOUT 300)
+csis_test(shell_term WIDGETS SIMULATED SOURCES tst_term.cpp userinput.h sheets.h USES csis_tests_studio LABELS slow TIMEOUT 600)
 csis_test(shell_images WIDGETS SOURCES tst_images.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_plan_on_save WIDGETS SOURCES tst_planonsave.cpp userinput.h sheets.h USES csis_tests_studio)
 csis_test(shell_everyday WIDGETS SOURCES tst_everyday.cpp userinput.h sheets.h USES csis_tests_studio NEEDS cs-image-system LABELS slow)

@@ -54,7 +54,7 @@ void Studio::playScript(const QByteArray &script)
     const QString path = m_folder.filePath(u"worker"_s);
     QFile file(path);
     if (file.open(QIODevice::WriteOnly))
-        file.write("#!/bin/sh\ncase \"$*\" in *' cost --json '*) exit;; esac\n" + script);
+        file.write("#!/bin/sh\ncase \"$*\" in *' cost --json '*) exit;; *' --no-report '*) echo '{\"drift\": []}'; exit;; esac\n" + script);
     file.close();
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
     m_controller->setCommandLine(path);

@@ -95,8 +95,8 @@ private Q_SLOTS:
         check->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s),
                                   (QStringList{u"info: Answers of account 123456789012 in us-east-2: just asked."_s,
-                                               u"info: Not checked: the instances, their routes and quotas (DescribeInstances: status 400)"_s,
-                                               u"info: Not checked: whether the snapshots and AMIs exist (DescribeImages: status 400)"_s,
+                                               u"info: Not checked: the instances, their routes and quotas. AWS denied the request or had no answer."_s,
+                                               u"info: Not checked: whether the snapshots and AMIs exist. AWS denied the request or had no answer."_s,
                                                u"error: The account has no security group sg-0a1b2c3d4e5f60011 in this region."_s}),
                                   20'000);
         // Mended in the text: the answers stand, and the finding goes without another question.
@@ -105,6 +105,16 @@ private Q_SLOTS:
         QVERIFY(studio.settle());
         QCOMPARE(messages(studio.session(), u"account"_s).size(), 3);
         QCOMPARE(service.requests().size(), asked);
+
+        // An apply creates what the account lacked, and the error goes without another check by hand.
+        studio.session().setBuffer(u"cfg/aws.yml"_s, studio.session().diskBytes(u"cfg/aws.yml"_s));
+        QVERIFY(studio.settle());
+        QCOMPARE(messages(studio.session(), u"account"_s).filter(u"error: "_s).size(), 1);
+        account.groups.append("sg-0a1b2c3d4e5f60011");
+        studio.playScript(test::Studio::event("\"event\":\"run-finished\",\"exit\":0"));
+        Q_EMIT studio.window().workspace()->runAsked({.mode = run::Mode::Apply, .target = run::Target::Cloud});
+        QTRY_COMPARE_WITH_TIMEOUT(messages(studio.session(), u"account"_s).filter(u"error: "_s), QStringList(), 20'000);
+        QCOMPARE(messages(studio.session(), u"account"_s).size(), 3);
     }
 };
 

@@ -13,6 +13,7 @@
 #include "widgets/look/look.h"
 #include "widgets/welcome/projectwizard.h"
 
+#include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QCryptographicHash>
 #include <QFileDialog>
@@ -51,6 +52,53 @@ QPlainTextEdit *listOf(const shell::EditSheet *sheet)
 {
     const QList<QPlainTextEdit *> all = sheet->findChildren<QPlainTextEdit *>();
     return *std::ranges::find(all, u"People"_s, &QWidget::accessibleName);
+}
+
+QTreeView *tableOf(const shell::EditSheet *sheet)
+{
+    return sheet->findChild<QTreeView *>(u"import-rows"_s);
+}
+
+// Each row as "[x] login|row|result|details".
+QStringList shownRows(const shell::EditSheet *sheet, int columns = 3)
+{
+    const QAbstractItemModel *model = tableOf(sheet)->model();
+    QStringList rows;
+    for (int row = 0; row < model->rowCount(); ++row) {
+        const QVariant tick = model->index(row, 0).data(Qt::CheckStateRole);
+        QStringList cells;
+        for (int column = 0; column < columns; ++column)
+            cells.append(model->index(row, column).data().toString());
+        const QString box = tick.toInt() == Qt::Checked ? u"[x] "_s : u"[ ] "_s;
+        rows.append((tick.isValid() ? box : QString()) + cells.join(u'|'));
+    }
+    return rows;
+}
+
+QString shownDetails(const shell::EditSheet *sheet)
+{
+    return shownRows(sheet, 4).join(u'\n');
+}
+
+// Selects `count` rows from the one that has a text, and presses Space.
+void toggleRows(const shell::EditSheet *sheet, const QString &text, int count = 1)
+{
+    QTreeView *table = tableOf(sheet);
+    const QStringList rows = shownRows(sheet);
+    const QModelIndex first = table->model()->index(int(rows.indexOf(rows.filter(text).value(0))), 2);
+    QVERIFY2(first.isValid(), qPrintable(rows.join(u'\n')));
+    table->scrollTo(first);
+    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(first).center());
+    for (int more = 1; more < count; ++more)
+        QTest::keyClick(table, Qt::Key_Down, Qt::ShiftModifier);
+    QTest::keyClick(table, Qt::Key_Space);
+    QTRY_VERIFY(sheet->isSettled());
+}
+
+void paste(const shell::EditSheet *sheet, const QString &text)
+{
+    listOf(sheet)->setPlainText(text);
+    QTRY_VERIFY_WITH_TIMEOUT(sheet->isSettled(), 60'000);
 }
 
 void openFile(QWidget *window, const QString &path, const QString &button = u"Open a CSV file…"_s)
@@ -156,13 +204,14 @@ private Q_SLOTS:
 
         m_isLimited = true;
         click(*sheet, u"Get the keys"_s);
-        QTRY_VERIFY(sheet->notesText().contains("Row 3 (s2): GitHub has received too many requests"_L1));
+        QTRY_VERIFY(sheet->isSettled() &&
+                    shownDetails(sheet).contains("s2|3|bad|GitHub has received too many requests"_L1));
+        QVERIFY(sheet->applyButton()->text().startsWith("Add 13 user"_L1));
         keepPictures(sheet, u"add-users-limited"_s);
         m_isLimited = false;
-        click(*sheet, u"Get the keys"_s);
+        click(*sheet, u"Try the missing keys again"_s);
         QTRY_VERIFY(sheet->applyButton()->text().startsWith("Add 25 user"_L1));
-        QCOMPARE(sheet->findChild<QPlainTextEdit *>(u"fingerprints"_s)->toPlainText().count("SHA256:"_L1),
-                 25);
+        QCOMPARE(shownDetails(sheet).count("SHA256:"_L1), 25);
         keepPictures(sheet, u"add-users"_s);
         test::apply(sheet);
         QVERIFY(studio.settle());
@@ -178,24 +227,88 @@ private Q_SLOTS:
         QTRY_COMPARE(projectText(studio), before);
     }
 
-    void aBadRowAddsNobody()
+    void theGoodRowsAreAddedWithoutTheBadOnes()
     {
         Studio studio(u"quickstart"_s);
         openActive(studio);
         shell::EditSheet *sheet = openListSheet(studio);
-        for (const auto &[row, problem] :
-             {std::pair(u"s2 ssh-ed25519 AAAAC3"_s, "Row 2 (s2): This key is cut off"_L1),
-              {u"root"_s, "Row 2 (root): "_L1}}) {
-            listOf(sheet)->setPlainText(u"s1 %1\n%2"_s.arg(keyOf("s1"), row));
-            QTRY_VERIFY2(sheet->notesText().contains(problem), qPrintable(sheet->notesText()));
-            QVERIFY(!sheet->applyButton()->isEnabled());
-        }
-        listOf(sheet)->setPlainText(u"s1 %1"_s.arg(keyOf("s1")));
-        QTRY_VERIFY(sheet->applyButton()->isEnabled());
+        paste(sheet, u"s2 ssh-ed25519 AAAAC3\nroot"_s);
+        QVERIFY(!sheet->applyButton()->isEnabled());
+        paste(sheet, u"s1 %1\ns2 ssh-ed25519 AAAAC3\nroot"_s.arg(keyOf("s1")));
+        QCOMPARE(shownRows(sheet).first(3), (QStringList{u"s2|2|bad"_s, u"root|3|bad"_s, u"[x] s1|1|new"_s}));
+        QVERIFY(shownDetails(sheet).contains("s2|2|bad|This key is cut off"_L1));
+        QVERIFY(sheet->notesText().contains("2 bad rows are left out"_L1));
+        keepPictures(sheet, u"add-users-bad"_s);
+        const config::ConfigurationPtr before = studio.window().workspace()->configuration();
         test::apply(sheet);
         QVERIFY(studio.settle());
-        QVERIFY(
-            studio.window().workspace()->configuration()->group(u"research"_s)->members.contains("s1"_L1));
+        QCOMPARE(studio.window().workspace()->configuration()->group(u"research"_s)->members,
+                 before->group(u"research"_s)->members + QStringList{u"s1"_s});
+    }
+
+    void theTicksDecideWhoIsAddedAndRemoved()
+    {
+        Studio studio(u"class"_s);
+        openActive(studio);
+        studio.window().resize(1024, 700);
+        shell::EditSheet *sheet = openListSheet(studio);
+        paste(sheet, u"keyless\nleft1\nleft2\nstays"_s);
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        activate(studio.window());
+
+        sheet = openListSheet(studio);
+        const QAbstractItemModelTester tester(tableOf(sheet)->model());
+        const QString list =
+            u"ann@example.edu,red,%1\nann@example.edu,red,%1\nbob@example.edu,red,%2\n"
+            u"bob@example.edu,red,%3\nguest@example.edu,blue,\nkeyless@example.edu,blue,%4\n"_s.arg(
+                keyOf("1"), keyOf("2"), keyOf("3"), keyOf("4"));
+        paste(sheet, u"Email,Team,SSH key\n"_s + list);
+        QCOMPARE(shownRows(sheet).join(u'\n'),
+                 u"[ ] bob|4|bad\n[ ] bob|5|bad\nann|3|duplicate\n[x] ann|2|new\n[x] guest|6|new\n"
+                 u"[x] keyless|7|updated\n[ ] left1||not on the list\n[ ] left2||not on the list\n"
+                 u"[ ] stays||not on the list"_s);
+        keepPictures(sheet, u"add-users-table"_s);
+        QVERIFY(sheet->height() <= 700 && sheet->width() <= 1024);
+        toggleRows(sheet, u"bob|5"_s);
+        toggleRows(sheet, u"guest"_s);
+        toggleRows(sheet, u"left1"_s, 2);
+        paste(sheet, u"BIO 101\nEmail,Team,SSH key\n"_s + list); // the ticks follow their rows
+        auto *lastDay = qobject_cast<QLineEdit *>(inputOf(sheet, u"Last day"_s));
+        retype(lastDay, u"6/7/2099"_s);
+        QVERIFY(!sheet->applyButton()->isEnabled());
+        retype(lastDay, u"2099-06-30"_s);
+        keepPictures(sheet, u"add-users-ticked"_s);
+        test::apply(sheet);
+        QVERIFY(studio.settle());
+        const config::ConfigurationPtr project = studio.window().workspace()->configuration();
+        QCOMPARE(project->names(u"users"_s), u"owner keyless stays ann bob"_s.split(u' '));
+        QCOMPARE(keysOf(studio, u"bob"_s), QStringList{keyOf("3")});
+        QCOMPARE(keysOf(studio, u"keyless"_s), QStringList{keyOf("4")});
+        QCOMPARE(project->user(u"keyless"_s)->until, QDate(2099, 6, 30));
+        QCOMPARE(project->user(u"ann"_s)->until, QDate(2099, 6, 30));
+        QVERIFY(!project->user(u"stays"_s)->until.isValid());
+    }
+
+    void aLongListIsShownBeforeItsEditIsReady()
+    {
+        QString list;
+        for (int number = 0; number < 300; ++number)
+            list += u"s%1 %2\n"_s.arg(QString::number(number), keyOf(QByteArray::number(number)));
+        Studio studio(u"class"_s);
+        openActive(studio);
+        shell::EditSheet *sheet = openListSheet(studio);
+        QElapsedTimer timer;
+        timer.start();
+        listOf(sheet)->setPlainText(list);
+        const qint64 pasted = timer.elapsed();
+        QTRY_COMPARE(tableOf(sheet)->model()->rowCount(), 300);
+        QVERIFY(!sheet->isSettled());
+        const qint64 shown = timer.elapsed();
+        QTRY_VERIFY_WITH_TIMEOUT(sheet->isSettled(), 60'000);
+        qInfo("pasted in %lld ms, shown after %lld ms, checked after %lld ms", pasted, shown,
+              timer.elapsed());
+        keepPictures(sheet, u"add-users-long"_s);
     }
 
     void aSelectorSettlesAnAmbiguousList()
@@ -203,8 +316,8 @@ private Q_SLOTS:
         Studio studio(u"class"_s);
         openActive(studio);
         shell::EditSheet *sheet = openListSheet(studio);
-        listOf(sheet)->setPlainText(
-            u"BIO 101\nTeam\tTunnus\tAvain\nred\tstud1\t%1\nblue\tstud2\t%2\n"_s.arg(keyOf("1"), keyOf("2")));
+        listOf(sheet)->setPlainText(u"BIO 101\nTiimi\tTunnus\tAvain\nred\tstud1\t%1\nblue\tstud2\t%2\n"_s.arg(
+            keyOf("1"), keyOf("2")));
         QTRY_VERIFY2(sheet->notesText().contains(u"Choose the column for “Login name”"_s),
                      qPrintable(sheet->notesText()));
         QVERIFY(!sheet->applyButton()->isEnabled());
@@ -219,7 +332,7 @@ private Q_SLOTS:
         QCOMPARE(keysOf(studio, u"stud2"_s), QStringList{keyOf("2")});
     }
 
-    void aRemovedPersonComesBackOnlyByName()
+    void aRemovedPersonComesBackOnlyByATick()
     {
         Studio studio(u"class"_s);
         recordRemovalOf(studio, u"stud2"_s, keyOf("2"));
@@ -227,11 +340,12 @@ private Q_SLOTS:
         shell::EditSheet *sheet = openListSheet(studio);
         listOf(sheet)->setPlainText(
             u"login,key,remark\nstud1,%1\nstud2,%2\n\nTotal,2"_s.arg(keyOf("1"), keyOf("2")));
-        QTRY_VERIFY2(sheet->notesText().contains("are skipped: stud2. To bring one back, enter"_L1),
-                     qPrintable(sheet->notesText()));
+        QTRY_VERIFY2(sheet->isSettled() &&
+                         shownDetails(sheet).contains("[ ] stud2|3|skipped|This user was removed"_L1),
+                     qPrintable(shownDetails(sheet)));
         QVERIFY(sheet->applyButton()->text().startsWith("Add 1 user"_L1));
         keepPictures(sheet, u"add-users-removed"_s);
-        retype(qobject_cast<QLineEdit *>(inputOf(sheet, u"Bring back"_s)), u"stud2"_s);
+        toggleRows(sheet, u"stud2"_s);
         test::apply(sheet);
         QVERIFY(studio.settle());
         QCOMPARE(keysOf(studio, u"stud2"_s), QStringList{keyOf("2")});

@@ -3,20 +3,27 @@
 #include "core/cost/costtext.h"
 #include "tests/cloud/standin.h"
 #include "tests/shell/userinput.h"
+#include "tests/simulation/simulatedload.h"
 #include "tests/support/testmain.h"
 #include "widgets/editor/completionpopup.h"
 #include "widgets/editor/linenotes.h"
 #include "widgets/editor/yamleditor.h"
 #include "widgets/look/look.h"
+#include "widgets/overview/costchart.h"
+#include "widgets/overview/costtab.h"
+#include "widgets/overview/costtable.h"
 
+#include <QComboBox>
 #include <QObject>
+#include <QSignalSpy>
 #include <QTest>
+#include <QThreadPool>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
 using namespace csis::test;
 
-/// Costs and instance types on the Edit page and the map.
+/// Costs and instance types on the Edit page, the map and the Cost tab.
 class TestCosts : public QObject
 {
     Q_OBJECT
@@ -187,6 +194,72 @@ private Q_SLOTS:
         open(studio);
         click(studio.window(), u"At least %1/month"_s.arg(cost::CostText::money(estimate(studio).monthly)));
         CSIS_SHOWS(*studio.window().editPage()->costs(), u"+ usage + unknown"_s);
+    }
+
+    void theCostTabHasTheFiguresOfTheCommand()
+    {
+        const SimulatedProject project(
+            labProject().replace("name: web,", "name: web, machine_type: t3.large,") +
+            "account_id: '123456789012'\nconfig: {monthly_budget: 300}\n");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        backdate(project.request.root);
+        simulateLoad("web", [](int) { return 20; });
+        simulateLoad("gpu",
+                     [](int ago) { return ago % 24 < 4 + (ago / 24 * 5 % 9) && ago / 24 % 7 < 5 ? 60 : -1; });
+        simulateDaily(SimulatedAccount().all(u"aws_efs_file_system"_s).first().value(u"id").toString(),
+                      "StorageBytesStandard", "Average", 31.0 * (1 << 30));
+        CSIS_ENDS_WITH(project.command("snapshot create data"), 0);
+        simulateBackups(QDateTime::currentDateTimeUtc().addDays(-7));
+        const auto waitForWorkers = qScopeGuard([] { QThreadPool::globalInstance()->waitForDone(); });
+        Studio studio;
+        shell::MainWindow &window = studio.window();
+        studio.controller().setCommandLine(environment("CSIS_PROGRAM"));
+        studio.controller().setSurveying(false);
+        studio.controller().show();
+        studio.controller().open(project.request.root);
+        QTRY_VERIFY(window.overview()->isVisible());
+        window.workspace()->setTarget(run::Target::Cloud);
+        window.resize(1024, 700);
+        activate(window);
+        clickTab(window, u"Cost"_s);
+        shell::CostTab &tab = *window.overview()->cost();
+        const auto expectFiguresOf = [&](const QByteArray &command) {
+            QTRY_VERIFY_WITH_TIMEOUT(tab.ledger().outlook.soFar.has_value(), 60'000);
+            const QJsonValue month =
+                QJsonDocument::fromJson(project.command(command.constData()).out.toUtf8())[u"month"];
+            QCOMPARE(month[u"month"], tab.ledger().month.toString(u"yyyy-MM"));
+            QCOMPARE(month[u"lines"].toArray().size(), tab.ledger().lines.size());
+            QCOMPARE_LT(std::abs(month[u"cost"].toDouble() - tab.ledger().outlook.soFar.value_or(0)), 0.05);
+            QCOMPARE_LT(std::abs(month[u"forecast"].toDouble() - tab.ledger().outlook.forecast.value_or(0)),
+                        0.5);
+            CSIS_SHOWS(tab, cost::CostText::money(tab.ledger().outlook.soFar.value_or(0)));
+            QCOMPARE(clippedTexts(tab).join(u'\n'), QString());
+        };
+        expectFiguresOf("cost --so-far --json");
+        QTRY_COMPARE(window.workspace()->live()->summary()->outlook, tab.ledger().outlook);
+        QVERIFY(tab.findChild<shell::CostChart *>()->accessibleDescription().contains("Budget: $300.00"_L1));
+        keepPictures(&window, u"cost-tab"_s);
+
+        const QList<QComboBox *> choices = tab.findChildren<QComboBox *>();
+        window.resize(1800, 1000);
+        QTest::keyClick(choices.at(1), Qt::Key_Down);
+        auto *table = tab.findChild<shell::CostTable *>();
+        table->topLevelItem(0)->setExpanded(true);
+        keepPictures(&window, u"cost-tab-total"_s);
+
+        const QDate earlier = tab.ledger().month.addMonths(-1);
+        QTest::keyClick(choices.at(0), Qt::Key_Down);
+        expectFiguresOf("cost --json --month " + earlier.toString(u"yyyy-MM").toLatin1());
+        CSIS_SHOWS(tab, u"estimated at today's prices"_s);
+        QTest::keyClick(choices.at(1), Qt::Key_Up);
+        table->setCurrentItem(table->topLevelItem(1));
+        keepPictures(&window, u"cost-tab-earlier"_s);
+        disconnect(window.workspace(), &shell::Workspace::saveBytesAsked, nullptr,
+                   nullptr); // the file dialog
+        const QSignalSpy saved(window.workspace(), &shell::Workspace::saveBytesAsked);
+        click(tab, u"Export as CSV…"_s);
+        QCOMPARE(saved.value(0).value(0).toString(), u"cost-%1.csv"_s.arg(earlier.toString(u"yyyy-MM")));
+        QVERIFY(saved.value(0).value(1).toByteArray().replace("\"", "").contains(",storage,data,volume,"));
     }
 
     void theSimulatedSpendingOfTheAccountIsShown()

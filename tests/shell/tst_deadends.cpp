@@ -153,6 +153,24 @@ private Q_SLOTS:
         QTRY_COMPARE(text(), both);
     }
 
+    void theQuestionSaysWhenTheSharingWouldEnd()
+    {
+        openClass();
+        resize(u"room1"_s, u"t3.small"_s);
+        QTRY_VERIFY(question() && question()->informativeText().contains("stay shared"_L1));
+        answer(u"Change only room1"_s);
+        QTRY_COMPARE(machineTypes(), u"room1=t3.small room2=t3.xlarge"_s);
+        QVERIFY(m_studio->settle());
+        QVERIFY(text().contains("<<: *room"_L1));
+
+        setField(*m_studio, u"root_volume_size"_s, u"40"_s);
+        press(window(), Qt::Key_Return);
+        QTRY_VERIFY(question() && question()->informativeText().contains("ends the sharing"_L1));
+        keepPictures(question(), u"anchor-ends"_s);
+        answer(u"Change only room1"_s);
+        QTRY_VERIFY(!text().contains("<<: *room"_L1));
+    }
+
     void anOwnValueNeedsNoQuestionAndGivesWayToTheSharedOne()
     {
         openClass();

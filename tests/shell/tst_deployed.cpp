@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/remedies.h"
+#include "core/overview/snapshotlabel.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
@@ -15,7 +16,6 @@
 #include <QPlainTextEdit>
 #include <QScopeGuard>
 #include <QTest>
-#include <QTextBrowser>
 
 using namespace Qt::StringLiterals;
 using namespace csis;
@@ -36,7 +36,8 @@ class TestDeployed : public QObject
                               u"in-use"_s,
                               u"vol-1"_s,
                               {},
-                              {{u"snap-3"_s, noon, false}, {u"snap-2"_s, noon.addDays(-1), true}},
+                              {{u"snap-3"_s, noon, false},
+                               {u"snap-2"_s, noon.addDays(-1), true, u"csis-results-backup"_s}},
                               true}},
                 .appliedElsewhere = {},
                 .problems = {},
@@ -77,17 +78,17 @@ private Q_SLOTS:
         Studio studio;
         open(studio);
         selectDeployed(studio, u"analysis"_s);
-        CSIS_SHOWS(studio.window(), u"i-1 10.0.0.1"_s);
+        CSIS_SHOWS(studio.window(), u"Address 10.0.0.1 ID i-1"_s);
         QCOMPARE(deployedCell(studio, u"scratch"_s, Column::Note), u"Apply to create it"_s);
         QVERIFY(deployedCell(studio, u"analysis"_s, Column::Monthly).startsWith(u'$'));
         // A snapshot that is not complete is no backup.
         QCOMPARE(deployedCell(studio, u"results"_s, Column::Routine), u"backed up on 3 Mar 2026 at 12:00"_s);
-        CSIS_SHOWS(studio.window(), u"Read on 4 Mar 2026 at 12:00."_s);
+        CSIS_SHOWS(studio.window(), u"Read on 4 Mar 2026 at 12:00"_s);
 
         QVERIFY(QFile::remove(studio.path(u"status.txt"_s)));
         click(studio.window(), u"Refresh"_s);
         CSIS_SHOWS(studio.window(), u"Cannot read the status: No credentials."_s);
-        CSIS_SHOWS(studio.window(), u"This is how it was on 4 Mar 2026 at 12:00."_s);
+        CSIS_SHOWS(studio.window(), u"As it was on 4 Mar 2026 at 12:00"_s);
 
         studio.window().actions()->action(u"run.sandbox"_s)->trigger();
         QVERIFY(studio.settle());
@@ -106,13 +107,12 @@ private Q_SLOTS:
             "instances: {notebook: {contents: {instance: i-2, report: {time: '2026-03-04T11:00:00Z',\n"
             "  confirmed: true, userdata: '3', disks: {/: {used: 1073741824, total: 8589934592}}}}}}\n");
         open(studio);
-        CSIS_SHOWS(studio.window(), u"The userdata script of notebook failed."_s);
-        const auto *text =
-            studio.window().overview()->findChild<shell::ResourceDetails *>()->findChild<QTextBrowser *>();
-        QVERIFY(!text->isVisible());
+        CSIS_SHOWS(studio.window(), u"The userdata script of notebook failed, and does not run again."_s);
+        const auto *details = studio.window().overview()->findChild<shell::ResourceDetails *>();
+        QVERIFY(visibleText(*details).contains("ID i-1"_L1));
         selectDeployed(studio, u"notebook"_s);
-        QVERIFY(text->isVisible());
-        QVERIFY(text->toPlainText().endsWith("userdata: exit code 3\nDisk /: 1.0 GiB of 8.0 GiB used"_L1));
+        CSIS_SHOWS(*details, u"Root volume 1 of 8 GiB"_s);
+        CSIS_SHOWS(*details, u"Userdata failed with exit code 3"_s);
         keepPictures(&studio.window(), u"report"_s);
     }
 
@@ -245,6 +245,19 @@ private Q_SLOTS:
         QTRY_VERIFY(offers(u"row.Start"_s));
     }
 
+    void aRestartSaysWhatIsKnownOfTheLogins()
+    {
+        Studio studio;
+        open(studio);
+        press(studio.window(), Qt::Key_1, Qt::ControlModifier);
+        choose(studio, {u"instances"_s, u"notebook"_s});
+        runFromPalette(studio, u"Restart notebook"_s);
+        QTRY_VERIFY(dialog(studio));
+        CSIS_SHOWS(*dialog(studio), u"It is not known who is logged in to notebook"_s);
+        keepPictures(dialog(studio), u"restart"_s);
+        click(*dialog(studio), u"Cancel"_s);
+    }
+
     void severalInstancesStopAfterOneConfirmation()
     {
         Studio studio;
@@ -325,6 +338,14 @@ private Q_SLOTS:
         open(studio);
         clickInRow(studio, u"results"_s, u"Roll back…"_s, true);
         keepPictures(dialog(studio), u"roll-back"_s);
+        QVERIFY(dialog(studio)->findChild<QComboBox *>()->currentText().endsWith(
+            ", scheduled backup (snap-2)"_L1));
+        for (const auto &[name, purpose] :
+             {std::pair(u"csis-final-manual-20270105T212100"_s, ", taken manually ()"_L1),
+              {u"csis-data-final-vol-1-20270105T212100"_s, ", before a rollback or deletion ()"_L1},
+              {u"csis-data-archive"_s, ", before archiving ()"_L1},
+              {u"for the paper"_s, ", for the paper ()"_L1}})
+            QVERIFY(overview::SnapshotLabel::of({.id = {}, .taken = {}, .name = name}).endsWith(purpose));
         click(*dialog(studio), u"Request rollback"_s);
         CSIS_SHOWS(studio.window(), u"The next apply rolls back results."_s);
         QVERIFY(studio.read(u"commands.txt"_s)

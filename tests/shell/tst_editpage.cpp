@@ -173,6 +173,7 @@ private Q_SLOTS:
         click(*wizard, u"Create project"_s);
         QTRY_COMPARE_WITH_TIMEOUT(studio.window().workspace()->root(), folder.filePath(u"new"_s), 20'000);
         QCOMPARE(QDir(folder.filePath(u"new"_s)).exists(u"cfg"_s), example != "lab"_L1);
+        QCOMPARE(studio.window().workspace()->target(), run::Target::Sandbox);
     }
 };
 

@@ -9,6 +9,8 @@
 #include "widgets/editor/linenotes.h"
 #include "widgets/overview/resourcedetails.h"
 #include "widgets/overview/usagechart.h"
+#include "widgets/run/reviewcards.h"
+#include "widgets/shell/maintoolbar.h"
 
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -54,6 +56,7 @@ class TestOverview : public QObject
         simulateReport(meta, "gpu", {u"member"_s}, {{u"/mnt/data"_s, {470, 500}}, {u"/home"_s, {4, 20}}},
                        {{u"idle"_s, QJsonObject{{u"minutes"_s, 60}, {u"busy"_s, u"gpu"_s}}}});
         CSIS_ENDS_WITH(m_project->command("snapshot create data web-home gpu-home"), 0);
+        simulateBackups();
     }
 
     void open(QSize size = {1280, 800})
@@ -75,6 +78,7 @@ class TestOverview : public QObject
     {
         const shell::LiveStatus *live = window().workspace()->live();
         QTRY_VERIFY_WITH_TIMEOUT(live->summary()->isChecked() && live->facts().usage.read.isValid() &&
+                                     !window().overview()->schedule()->isBusy() &&
                                      std::ranges::none_of(live->status().instances,
                                                           [](const operations::InstanceStatus &one) {
                                                               return one.state == "running"_L1 &&
@@ -132,8 +136,11 @@ private Q_SLOTS:
         deployLab();
         open();
         awaitEverything();
-        CSIS_SHOWS(window(), u"2 of 2 running · $1."_s);
-        CSIS_SHOWS(window(), u"so far this month"_s);
+        CSIS_SHOWS(window(), u"Running: 2 of 2, $1."_s);
+        CSIS_SHOWS(window(), u"by the month's end"_s);
+        CSIS_SHOWS(window(), u"People: 1 logged in, 2 in the project"_s);
+        CSIS_SHOWS(window(), u"Checked: 1 thing needs you, states, ports, settings, disks, backups"_s);
+        QVERIFY(button(*window().findChild<shell::MainToolBar *>(), u"1 thing needs you"_s));
         CSIS_SHOWS(window(), u"data is 94% full. Grow to 630 GiB"_s);
         CSIS_SHOWS(window(), u"web ran 719 hours in 30 days, and its CPU was busy in 8 of them."_s);
         QCOMPARE(cell("gpu", RowFact::People), u"member"_s);
@@ -149,7 +156,7 @@ private Q_SLOTS:
                            fileBytes(buildDir() + u"/pictures/overview-lab-light.png"_s)));
 
         selectDeployed(*m_studio, u"gpu"_s);
-        CSIS_SHOWS(window(), u"Idle stop: a GPU is busy"_s);
+        CSIS_SHOWS(window(), u"Idle stop a GPU is busy"_s);
         QVERIFY(window().findChild<shell::UsageChart *>()->accessibleDescription().startsWith("It ran 1"_L1));
         picture(u"selected"_s);
         clickInRow(*m_studio, u"gpu"_s, u"Stop…"_s);
@@ -215,7 +222,8 @@ private Q_SLOTS:
         next.setSurveying(false);
         next.setCommandLine(hanging);
         next.show();
-        CSIS_SHOWS(*next.window(), u"so far this month This is how it was at"_s);
+        CSIS_SHOWS(*next.window(), u"As it was at"_s);
+        CSIS_SHOWS(*next.window(), u"This month: $"_s);
         QVERIFY(next.window()->overview()->isVisible());
         QVERIFY(!next.window()->workspace()->live()->summary()->isChecked());
         QVERIFY(!visibleText(*next.window()).contains("web ran"_L1));
@@ -240,7 +248,7 @@ private Q_SLOTS:
 
         simulateReport(m_project->validate().meta, "gpu", {u"member"_s, u"owner"_s});
         click(window(), u"Refresh"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(cell("gpu", RowFact::People), u"2 people: member, owner"_s, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(cell("gpu", RowFact::People), u"2 people"_s, 60'000);
         QVERIFY(!visibleText(window()).contains("94% full"_L1));
         QCOMPARE(requests("GetMetricStatistics"), before[1]);
     }
@@ -268,7 +276,7 @@ private Q_SLOTS:
             visibleText(window()).contains(
                 u"Your AWS sign-in has expired or is missing, so the status is unknown. Sign in…"_s),
             qPrintable(visibleText(window())), 30'000);
-        CSIS_SHOWS(window(), u"It is not known what runs"_s);
+        CSIS_SHOWS(window(), u"Running: Not known"_s);
         QVERIFY(!visibleText(window()).contains("ExpiredToken"_L1));
         picture(u"expired"_s);
         click(window(), u"Show the log"_s);
@@ -298,13 +306,10 @@ private Q_SLOTS:
         SimulatedAccount().set(u"aws_instance"_s, instanceId("gpu"), u"instance_type"_s, u"g5.12xlarge"_s);
         open();
         awaitEverything();
-        picture(u"faults"_s);
-        QTRY_VERIFY(window().overview()->attention()->entries().size() > 3);
-        click(window(), u"Show all %1"_s.arg(window().overview()->attention()->entries().size()));
         CSIS_SHOWS(window(), u"The last apply failed, and some changes are not applied. Review"_s);
         CSIS_SHOWS(window(), u"Keep g5.12xlarge"_s);
         CSIS_SHOWS(window(), u"The volume vol-0123456789abcdef0 (stray) has this project's tag"_s);
-        CSIS_SHOWS(window(), u"The backup of data, gpu-home, web-home is overdue. Take a snapshot…"_s);
+        CSIS_SHOWS(window(), u"The backup of data, gpu-home, web-home is overdue. Review Take a snapshot…"_s);
         CSIS_SHOWS(window(), u"The security updates of web fail: the mirror does not answer Connect…"_s);
         QCOMPARE(cell("gpu", RowFact::Type), u"g5.12xlarge"_s);
         CSIS_SHOWS(window(), u"There is no new report from gpu"_s);
@@ -333,23 +338,18 @@ private Q_SLOTS:
                                openToAll(group));
         SimulatedAccount().set(u"aws_instance"_s, instanceId("web"),
                                u"instance_initiated_shutdown_behavior"_s, u"terminate"_s);
+        const QString report = m_project->path(u"generated/state-report.json"_s);
+        const QByteArray before = fileBytes(report);
         open();
         awaitEverything();
-        const auto entries = [this] {
-            QStringList texts;
-            for (const overview::Attention &one : window().workspace()->live()->summary()->attention)
-                texts.append(one.text);
-            return texts.join(u'\n');
-        };
-        // The status has what the listings show, and only the check asks about each resource.
-        VERIFY_HAS(entries(), "also has 22 for 0.0.0.0/0");
-        QVERIFY(!entries().contains("shutdown_behavior"_L1));
-        click(window(), u"Check for drift"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(entries().contains("shutdown_behavior"_L1), qPrintable(entries()), 30'000);
-        QCOMPARE(entries().count("0.0.0.0/0"_L1), 1);
-        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window()).contains("data differs in AWS"_L1),
-                                  qPrintable(visibleText(window())), 30'000);
-        CSIS_SHOWS(window(), u"also has 22 for 0.0.0.0/0"_s); // it is not folded away
+        // Nobody has asked for a check, and it has left no file.
+        CSIS_SHOWS(
+            window(),
+            u"Port 22 of gpu, web is open to the internet, which the project does not allow. Review"_s);
+        CSIS_SHOWS(window(), u"shutdown_behavior of the instance"_s);
+        CSIS_SHOWS(window(), u"Drift of storage data"_s);
+        QCOMPARE(visibleText(*window().overview()).count("Port 22"_L1), 1);
+        QCOMPARE(fileBytes(report), before);
         picture(u"drift"_s);
         QVERIFY(!dialog());
 
@@ -478,12 +478,11 @@ private Q_SLOTS:
         open();
         awaitEverything();
         CSIS_SHOWS(window(), u"The backup of room01-home, room02-home, room03-home and 7 more is overdue."_s);
-        CSIS_SHOWS(window(), u"8 of 10 running"_s);
-        CSIS_SHOWS(window(), u"There is no SSH key for s29, s30, who cannot log in without one. Add a key"_s);
+        CSIS_SHOWS(window(), u"Running: 8 of 10"_s);
+        CSIS_SHOWS(window(), u"There is no SSH key for s29, s30, who cannot log in without one. Show them"_s);
         shell::ResourceView *list = window().overview()->list();
         picture(u"class"_s);
         QCOMPARE(list->instancesInView().size(), 10);
-        QCOMPARE(list->verticalScrollBar()->maximum(), 0);
 
         press(window(), Qt::Key_4, Qt::ControlModifier);
         QTRY_VERIFY(list->hasFocus());
@@ -503,4 +502,3 @@ private Q_SLOTS:
 
 CSIS_WIDGET_TEST_MAIN(TestOverview)
 #include "tst_overview.moc"
-#include "widgets/run/reviewcards.h"

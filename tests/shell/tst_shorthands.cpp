@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Shorthands in Studio: the form shows what they mean, and edits change only what was asked for.
+#include "core/pending/rowtext.h"
 #include "tests/shell/sheets.h"
 #include "tests/shell/userinput.h"
 #include "tests/support/testmain.h"
@@ -124,6 +125,39 @@ private Q_SLOTS:
                  changedProject("7pm", "8pm")
                      .replace("mon-fri", "[mon, tue, wed, thu, fri, sun]")
                      .replace("storages: data", "storages: [{name: data, mount_point: /data}]"));
+    }
+
+    void theFormEditsATerm()
+    {
+        Studio studio(u"minimal"_s);
+        openForm(studio, {u"instances"_s, u"web"_s});
+        clickTab(studio.window(), u"Form"_s);
+        replaceInForm(studio, u"start"_s, {}, u"2pm"_s);
+        replaceInForm(studio, u"first_day"_s, {}, u"2027-02-15"_s);
+        replaceInForm(studio, u"last_day"_s, {}, u"2027-05-28"_s);
+        clickInForm(studio, u"Add to days_off"_s);
+        replaceInForm(studio, u"days_off, entry 1"_s, {}, u"2027-03-29..2027-04-09"_s);
+        clickInForm(studio, u"Add to periods"_s);
+        replaceInForm(studio, u"New entry of periods: start"_s, {}, u"8am"_s);
+        const model::Schedule schedule =
+            studio.window().workspace()->configuration()->instance(u"web"_s)->schedule.value_or(
+                model::Schedule());
+        QCOMPARE(pending::RowText::schedule(schedule),
+                 u"Mon–Fri, 14:00–19:00; Mon–Fri, starts at 08:00 (UTC), from 2027-02-15, until 2027-05-28, "
+                 "except 2027-03-29..2027-04-09"_s);
+        QStringList checked;
+        for (const QToolButton *day :
+             studio.window().findChild<forms::ItemForm *>()->findChildren<QToolButton *>()) {
+            if (day->isVisible() && day->isChecked())
+                checked.append(day->accessibleName());
+        }
+        QCOMPARE(checked.count(QLocale().dayName(Qt::Friday)), 2);
+        QCOMPARE(checked.count(QLocale().dayName(Qt::Sunday)), 0);
+        studio.window().resize(1024, 700);
+        QTest::qWait(50);
+        studio.window().findChild<forms::ItemForm *>()->ensureWidgetVisible(
+            formWidget<QToolButton>(studio, u"Add to days_off"_s));
+        keepPictures(&studio.window(), u"schedule-form"_s);
     }
 
     void attachAndDetach_data()

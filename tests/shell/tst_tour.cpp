@@ -212,7 +212,7 @@ private Q_SLOTS:
         readmeSays("4. **See what is going on.** Click **Overview**. It shows what runs, what that costs, "
                    "and what needs attention. Click **Map** to see the mounts.");
         click(window(), u"Overview"_s);
-        CSIS_SHOWS(window(), u"2 of 2 running"_s);
+        CSIS_SHOWS(window(), u"Running: 2 of 2"_s);
         click(window(), u"Map"_s);
         QTRY_COMPARE(std::ranges::count(window().mapPage()->view()->graph().nodes, desk::MapStatus::Deployed,
                                         &desk::MapNode::status),
@@ -406,9 +406,11 @@ private Q_SLOTS:
         press(window(), Qt::Key_4, Qt::ControlModifier);
         runFromPalette(*m_studio, u"Update meta-state"_s);
         finishCommand();
-        click(window(), u"Check for drift"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(visibleText(window()).contains("found no drift"_L1),
-                                  qPrintable(visibleText(window())), 120'000);
+        runFromPalette(*m_studio, u"Check for drift"_s);
+        QTRY_VERIFY2_WITH_TIMEOUT(
+            !window().overview()->schedule()->isBusy() &&
+                visibleText(window()).contains("Nothing needs you, states, ports, settings"_L1),
+            qPrintable(visibleText(window())), 120'000);
         runFromPalette(*m_studio, u"Import by tag"_s);
         finishCommand(u"Import"_s);
         press(window(), Qt::Key_1, Qt::ControlModifier);
@@ -496,6 +498,7 @@ private Q_SLOTS:
         QVERIFY(fresh.settle());
         QCOMPARE(fresh.session().verdict()->count(Severity::Error), 0);
         QVERIFY(fresh.session().bytes(u"csis.yaml"_s).contains("profile: lab"));
+        QCOMPARE(fresh.window().workspace()->target(), run::Target::Cloud);
         QVERIFY(fresh.window().workspace()->configuration()->user(u"proposed"_s));
 
         Studio trial(u"lab"_s);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/overview/itemfacts.h"
 #include "core/runreview/reviewtext.h"
 #include "tests/shell/sheets.h"
 #include "widgets/editor/editorview.h"
@@ -223,6 +224,14 @@ inline void clickInRow(Studio &studio, const QString &name, const QString &text,
     QTest::keyClick(menu, Qt::Key_Return);
 }
 
+/// The monthly price in a row's details.
+inline QString shownPrice(const overview::Summary &summary, const overview::DeployedRow &row)
+{
+    const QList<overview::ItemFact> facts = overview::itemFacts(summary, row);
+    const auto price = std::ranges::find(facts, u"Price"_s, &overview::ItemFact::label);
+    return price == facts.end() ? QString() : price->value.section(u'\n', -1);
+}
+
 enum class RowFact { Status, Type, Routine, Note, Use, People, SoFar, Monthly };
 
 /// What the Overview has in a row, even while another page is shown. An uptime counts as "running".
@@ -237,16 +246,14 @@ inline QString deployedCell(Studio &studio, const QString &name, RowFact fact)
         return {};
     const Cells cells(*live.summary(), live, *row);
     const Cells::Cell status = cells.cell(Cells::Status);
-    return QStringList{status.text.startsWith("up "_L1)
-                           ? u"running"_s
-                           : status.text.section(row->isPerson() ? u"\n"_s : u", "_s, 0, 0),
-                       cells.cell(Cells::Type).text,
+    return QStringList{status.text.startsWith("up "_L1) ? u"running"_s : status.text,
+                       cells.cell(Cells::Name).detail,
                        status.detail,
                        cells.note().detail,
                        cells.cell(Cells::Use).text,
                        cells.cell(Cells::People).text,
                        cells.cell(Cells::Cost).text,
-                       cells.cell(Cells::Cost).detail}
+                       shownPrice(*live.summary(), *row)}
         .at(int(fact));
 }
 

@@ -359,6 +359,7 @@ Reply simulatedAwsReply(const QByteArray &request)
             list.append(QJsonObject{{u"FileSystemId"_s, one[u"id"]},
                                     {u"LifeCycleState"_s, u"available"_s},
                                     {u"Encrypted"_s, one[u"encrypted"]},
+                                    {u"SizeInBytes"_s, one[u"reported_size"].toObject()},
                                     {u"PerformanceMode"_s, one[u"performance_mode"]},
                                     {u"ThroughputMode"_s, one[u"throughput_mode"]},
                                     {u"Tags"_s, simulatedTagList(one)}});

@@ -65,6 +65,21 @@ inline void simulateDaily(const QString &id, const char *series, const char *sta
     SimulatedAccount().set(u"metrics"_s, id, QLatin1StringView(series), points);
 }
 
+/// Turns all snapshots into backups that a policy took at this time, or into snapshots of another kind.
+inline void simulateBackups(const QDateTime &time = QDateTime::currentDateTimeUtc(),
+                            const char *kind = "backup")
+{
+    using namespace Qt::StringLiterals;
+    const QString type = u"aws_ebs_snapshot"_s;
+    for (QJsonObject one : SimulatedAccount().all(type)) {
+        QJsonObject tags = one.value(u"tags").toObject();
+        tags.insert(u"Name"_s, u"csis-data-"_s + QLatin1StringView(kind));
+        one.insert(u"tags"_s, tags);
+        one.insert(u"time"_s, time.toString(Qt::ISODate));
+        SimulatedAccount().put(type, one.value(u"id").toString(), one);
+    }
+}
+
 /// What the instance answers to `status --logins`. `disks` has the used and the total GiB by mount point.
 inline void simulateReport(const meta::MetaState &meta, const char *instance, const QStringList &logins,
                            const QMap<QString, std::pair<int, int>> &disks = {}, QJsonObject upkeep = {})

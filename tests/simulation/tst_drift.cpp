@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: CSIS Studio contributors
 // SPDX-License-Identifier: Apache-2.0
 // Changes that are made in AWS behind our back. Git is real; OpenTofu and AWS are simulated.
+#include "core/aws/portrules.h"
 #include "tests/simulation/consolechanges.h"
 #include "tests/simulation/lab.h"
 #include "tests/simulation/setups.h"
@@ -172,6 +173,33 @@ private Q_SLOTS:
         CSIS_ENDS_WITH(project.apply(), 0);
         CSIS_ENDS_WITH(project.command("status"), 0);
         VERIFY_HAS(project.command("status --all --billed").out, qPrintable(id));
+    }
+
+    void closingAnInstancesOwnPortTakesOneApproval()
+    {
+        SimulatedProject project(projectOfEveryKind());
+        project.edit("{name: data,", "{name: data, size: 100,");
+        CSIS_ENDS_WITH(project.apply(), 0);
+        const auto ownGroup = [] {
+            const QList<QJsonObject> all = SimulatedAccount().all(u"aws_security_group"_s);
+            return *std::ranges::find_if(
+                all, [](const QJsonObject &one) { return one[u"tags"][u"csis_ssh"].isString(); });
+        };
+        const QJsonObject group = ownGroup();
+        SimulatedAccount().set(u"aws_security_group"_s, group[u"id"].toString(), u"ingress"_s,
+                               openToAll(group));
+        project.edit("size: 100", "size: 110");
+        const SimulatedRun run = project.apply();
+        CSIS_ENDS_WITH(run, 0);
+        QVERIFY2(run.questions.size() == 1, qPrintable(run.err));
+        VERIFY_HAS(summaryOf(run.questions.first()), "closes port 22");
+        QCOMPARE(ownGroup().value(u"ingress"), group[u"ingress"]);
+
+        // AWS itself joins the new range with the rule that has the same port.
+        QJsonObject joined = group[u"ingress"][0].toObject();
+        joined.insert(u"cidr_blocks"_s, joined[u"cidr_blocks"].toArray() + u"0.0.0.0/0"_s);
+        QCOMPARE(aws::portChangesOf(QJsonObject{{u"ingress"_s, QJsonArray{joined}}}, group).closed,
+                 QStringList{u"22"_s});
     }
 
     void aCloneThatHasNotPulled()

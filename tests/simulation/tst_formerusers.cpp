@@ -29,6 +29,8 @@ class FormerUsersTest : public QObject
         return project.command(QByteArray("add user " + words).constData());
     }
 
+    static constexpr auto skippedStud2 = "To bring the same person back, add --restore-access stud2.";
+
     static bool declares(const SimulatedProject &project, const QByteArray &text)
     {
         return fileBytes(project.path()).contains(text);
@@ -58,10 +60,11 @@ private Q_SLOTS:
             CSIS_ENDS_WITH(project.apply(), 0);
         const Printed grown = add(project, "--from ../input", classList() + "stud3," + keyOf('E'));
         CSIS_ENDS_WITH(grown, 0);
-        VERIFY_HAS(grown.out, "were removed from the project, and are skipped: stud2.");
+        VERIFY_HAS(grown.out, skippedStud2);
         QVERIFY(declares(project, "stud3") && !declares(project, "stud2"));
-        VERIFY_HAS(add(project, "--from ../input", "other " + keyOf('D')).out, "other (with a key of stud2)");
-        VERIFY_HAS(add(project, "--from ../input --target sandbox", classList()).out, "are skipped: stud2.");
+        VERIFY_HAS(add(project, "--from ../input", "other " + keyOf('D')).out,
+                   "other  skipped  This row has a key of stud2");
+        VERIFY_HAS(add(project, "--from ../input --target sandbox", classList()).out, skippedStud2);
 
         VERIFY_HAS(add(project, "--from ../input", "stud2 " + keyOf('F')).out, "would get their files");
         const Printed newcomer = add(project, "stud2 --ssh-key ../input", keyOf('F'));
@@ -86,7 +89,10 @@ private Q_SLOTS:
         project.edit(keyOf('D'), "");
         const Printed again = add(project, "--from ../input", classList());
         VERIFY_HAS(again.out, "stud1 is in the project already, as first.");
-        VERIFY_HAS(again.out, "It stays removed.\nThere is nobody to add.");
+        VERIFY_HAS(again.out, "It stays removed.");
+        VERIFY_HAS(again.out, "2 rows: 2 already there.");
+        VERIFY_HAS(again.out, "stay in the project: member."); // but not the user who was renamed
+        VERIFY_HAS(again.out, "There is nobody to add.");
     }
 
     void aNewcomerWhoIsTypedInNeedsADecision()
@@ -124,7 +130,7 @@ private Q_SLOTS:
         deploy(project);
         CSIS_ENDS_WITH(project.apply(), 0);
         project.request.root += u"-clone"_s;
-        VERIFY_HAS(add(project, "--from ../input", "stud2 " + keyOf('D')).out, "are skipped: stud2.");
+        VERIFY_HAS(add(project, "--from ../input", "stud2 " + keyOf('D')).out, skippedStud2);
         git(u"diff --exit-code"_s);
     }
 };

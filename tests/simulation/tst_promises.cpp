@@ -55,17 +55,17 @@ private Q_SLOTS:
         }
     }
 
-    void aNightlyStopLeavesTheWholeMonthInTheBudget()
+    void anInstanceThatNothingStartsHasAnHourlyPrice()
     {
         const SimulatedProject project(labProject() + "config: {monthly_budget: 500}\n");
         project.edit("idle_stop: 1h", "schedule: {stop: 7pm, time_zone: Europe/Berlin}");
         const Printed cost = project.command("cost");
-        VERIFY_HAS(cost.out, "up to $7");
-        VERIFY_HAS(cost.err, "If the instances run all month, the estimate of $");
+        VERIFY_HAS(cost.out, "$8.00/month + $1.011/hour");
+        QVERIFY2(!cost.err.contains("exceeds the monthly budget"_L1), qPrintable(cost.err));
         const SimulatedRun run = project.apply();
         CSIS_ENDS_WITH(run, 0);
         QVERIFY(run.questions.size() == 1);
-        VERIFY_HAS(summaryOf(run.review), "(+$7");
+        VERIFY_HAS(summaryOf(run.review), "(+$8.00/month + usage)");
     }
 
     void aVolumeKeepsItsSpeedAndThePriceOfThat()

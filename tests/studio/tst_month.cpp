@@ -168,8 +168,8 @@ instances:
         QVERIFY(cli("cost --so-far").out.contains("iam-policy --metrics"_L1));
 
         openStudio();
-        awaitText(u"cost so far unknown"_s);
-        QCOMPARE(deployedCell(*m_studio, u"gpu"_s, RowFact::SoFar), u"so far unknown"_s);
+        awaitText(u"Running hours and the cost so far are unknown"_s);
+        QCOMPARE(deployedCell(*m_studio, u"gpu"_s, RowFact::SoFar), u"not known"_s);
         QCOMPARE(deployedCell(*m_studio, u"gpu"_s, RowFact::Use), u"unknown"_s);
         keepPictures(&m_studio->window(), u"month-denied"_s);
         click(m_studio->window(), u"Show the permission to ask for"_s);
@@ -223,6 +223,7 @@ instances:
         shell::MainWindow &window = m_studio->window();
         awaitText(
             u"web ran 700 hours in 30 days, and its CPU was busy in 7 of them. Stopping it when idle would have saved up to $18."_s);
+        click(window, u"More advice (1)"_s);
         awaitText(u"No instance has used spare for 30 days."_s);
         keepPictures(&window, u"month"_s);
         click(window, u"Add idle stop"_s);
@@ -235,6 +236,8 @@ instances:
         click(*window.workspace()->messages(), u"Review"_s);
         awaitReview(*m_studio, runreview::Review::Status::AwaitingApproval);
         CSIS_SHOWS(window, u"idle_stop: none → 1h"_s);
+        CSIS_SHOWS(window, u"A snapshot keeps the data, and the volume is deleted."_s);
+        CSIS_SHOWS(window, u"costs up to $5.00 a month"_s);
         QTest::keyClicks(window.focusWidget(), u"spare"_s);
         click(window, u"Apply"_s);
         awaitReview(*m_studio, runreview::Review::Status::Applied);

@@ -186,6 +186,18 @@ variable "schedule" {
   }
 }
 
+variable "more_schedule_actions" {
+  description = "Cron expressions of further periods and of dates, by start-LABEL or stop-LABEL. They need `schedule`."
+  type        = map(string)
+  default     = {}
+  nullable    = false
+
+  validation {
+    condition     = alltrue([for key in keys(var.more_schedule_actions) : can(regex("^(start|stop)-", key))])
+    error_message = "more_schedule_actions: each key begins with start- or stop-."
+  }
+}
+
 variable "metadata_hop_limit" {
   description = "Hops to the metadata service; containers need 2. Null: the AMI's default at launch, and no change afterward."
   type        = number

@@ -135,7 +135,7 @@ void LineHints::addInstance(const model::Instance &instance)
         add(where, cost::CostText::amount(*cost));
         add(where, cost::CostText::hardware(brief));
     }
-    if (instance.schedule && !(instance.schedule->start.isEmpty() && instance.schedule->stop.isEmpty()))
+    if (instance.schedule && !instance.schedule->allPeriods().isEmpty())
         add(project->locate(instance.ref(), u"schedule"_s), pending::RowText::schedule(*instance.schedule));
 }
 

@@ -3,6 +3,7 @@
 #include "widgets/forms/controls.h"
 
 #include "core/live/awstables.h"
+#include "core/model/timezones.h"
 #include "core/rules/keyreader.h"
 #include "core/rules/publickeys.h"
 #include "core/schema/scalars.h"
@@ -23,10 +24,10 @@ using namespace Qt::StringLiterals;
 namespace csis::forms {
 namespace {
 
-// Validation accepts the zones of Qt's own table, whatever this computer has installed.
+// Validation accepts the zones of its own tables, whatever this computer has installed.
 bool isAcceptedZone(const QByteArray &id)
 {
-    return !QTimeZone::ianaIdToWindowsId(id).isEmpty();
+    return model::isKnownTimeZone(QString::fromLatin1(id));
 }
 
 Suggestions suggestionsFrom(const QStringList &values)
@@ -149,10 +150,13 @@ void WeekdaysEditor::toggle(QToolButton *clicked)
 void WeekdaysEditor::show(const yaml::Node &value, const EditorContext &context)
 {
     m_context = context;
-    const QList<yaml::Node> days = yaml::asList(schema::longForm(m_field, value));
+    QStringList days;
+    for (const yaml::Node &day : yaml::asList(schema::longForm(m_field, value)))
+        days.append(day.text());
+    if (days.isEmpty())
+        days = context.effective.split(u", "_s, Qt::SkipEmptyParts);
     for (qsizetype i = 0; i < m_days.size(); ++i) {
-        m_days[i]->setChecked(days.isEmpty() ||
-                              std::ranges::contains(days, m_field.choices[i], &yaml::Node::text));
+        m_days[i]->setChecked(days.isEmpty() || days.contains(m_field.choices[i]));
         m_days[i]->setEnabled(!context.readOnly);
     }
 }
@@ -237,6 +241,7 @@ FieldEditor *makeControl(const schema::Field &field, QWidget *parent)
     case Switched:
     case TimeOfDay:
     case TimeZone:
+    case Date:
         break;
     }
     return nullptr;

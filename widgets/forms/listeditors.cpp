@@ -71,6 +71,8 @@ void ListEditor::addRow()
     } else {
         row.edit = new QLineEdit(row.widget);
         row.edit->setAccessibleName(name);
+        if (m_field.form.control == schema::Control::Date)
+            row.edit->setPlaceholderText(tr("YYYY-MM-DD, or first..last"));
         if (m_field.secret)
             row.edit->setEchoMode(QLineEdit::Password);
         layout->addWidget(row.edit, 1);

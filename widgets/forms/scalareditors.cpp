@@ -61,7 +61,7 @@ void LineEditor::show(const yaml::Node &value, const EditorContext &context)
     m_edit->setToolTip(editable ? QString() : tr("This value can only be changed in the editor."));
     m_shown = editable ? text : summaryOf(value);
     showLock(m_edit, value);
-    m_edit->setPlaceholderText(context.effective);
+    m_edit->setPlaceholderText(m_field.form.control == schema::Control::Date ? tr("YYYY-MM-DD") : context.effective);
     SuggestionList::attach(m_edit, context.suggestions);
     // What is being typed right now wins over what the text said before.
     if (m_edit->text() != m_shown && !(m_edit->hasFocus() && m_edit->isModified())) {

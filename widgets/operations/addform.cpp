@@ -433,7 +433,7 @@ QStringList AddForm::notes() const
     if (m_kind != "users"_L1)
         return {};
     const Result<people::UserAddition> addition = userAddition();
-    return addition ? addition->fingerprints() + addition->warnings() + addition->notes() : QStringList();
+    return addition ? addition->notes() : QStringList();
 }
 
 } // namespace csis::shell

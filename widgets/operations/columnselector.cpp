@@ -15,7 +15,6 @@ using people::ColumnRole;
 ColumnSelector::ColumnSelector()
 {
     using enum ColumnRole;
-    constexpr int perRow = 4;
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(look::spaceSmall);
@@ -29,9 +28,9 @@ ColumnSelector::ColumnSelector()
         box->setAccessibleName(tr("Column for “%1”").arg(label->text()));
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->addItem(tr("Automatic"));
-        grid->addWidget(label, index / perRow * 2, index % perRow);
-        grid->addWidget(box, (index / perRow * 2) + 1, index % perRow);
-        grid->setColumnStretch(index % perRow, 1);
+        grid->addWidget(label, 0, index);
+        grid->addWidget(box, 1, index);
+        grid->setColumnStretch(index, 1);
         connect(box, &QComboBox::activated, this, &ColumnSelector::changed);
     }
     setEnabled(false);

@@ -20,6 +20,7 @@
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QShowEvent>
+#include <QTabWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -120,7 +121,7 @@ EditSheet::EditSheet(const QString &title, const QString &explanation, QWidget *
     m_fingerprints->hide();
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->hide();
-    auto *changed = new QLabel(tr("Preview of the edit"));
+    auto *changed = m_previewTitle = new QLabel(tr("Preview of the edit"));
     changed->setFont(look::Look::heading(font()));
     m_count->setForegroundRole(QPalette::PlaceholderText);
     m_changes->setAccessibleName(tr("Preview of the edit"));
@@ -247,6 +248,21 @@ void EditSheet::addRow(const QString &label, QWidget *editor)
 {
     m_rows.append(makeRow(label, editor, {}));
     layOut();
+}
+
+void EditSheet::setMainView(const QString &title, QWidget *view)
+{
+    auto *tabs = new QTabWidget;
+    tabs->setDocumentMode(true);
+    tabs->addTab(view, title);
+    tabs->addTab(m_changes, m_previewTitle->text());
+    m_previewTitle->hide();
+    m_count->hide();
+    auto *column = static_cast<QVBoxLayout *>(layout());
+    column->insertWidget(column->indexOf(m_notes), tabs, 1);
+    setTabOrder(m_rows.last().input, tabs);
+    setTabOrder(tabs, view);
+    setTabOrder(view, m_changes);
 }
 
 QCheckBox *EditSheet::addTick(const QString &text, bool on)
@@ -448,6 +464,7 @@ void EditSheet::take(const std::shared_ptr<const Shown> &shown)
     m_fingerprints->setPlainText(outcome.fingerprints.join(u'\n'));
     m_fingerprints->setVisible(!outcome.fingerprints.isEmpty());
     m_apply->setEnabled(m_progress->isHidden() && (!outcome.missingKeys.isEmpty() || (shown->places > 0 && !std::ranges::contains(outcome.problems, Severity::Error, &Diagnostic::severity))));
+    Q_EMIT outcomeShown(outcome);
     if (std::exchange(m_applyThen, false) && m_apply->isEnabled())
         apply();
 }

@@ -11,6 +11,7 @@
 #include <QDialog>
 #include <QTimer>
 
+#include <any>
 #include <functional>
 #include <memory>
 
@@ -60,6 +61,7 @@ public:
         QStringList fingerprints{};
         QList<rules::KeyAccount> missingKeys{}; ///< if there are any, the button emits keysRequested() instead of making the edit
         look::Price price{};
+        std::any details{}; ///< for the caller's own widgets, through outcomeShown()
     };
     /// Makes the outcome, in any thread.
     using Job = std::function<Outcome()>;
@@ -74,6 +76,8 @@ public:
     QPlainTextEdit *addText(const QString &label, const QString &placeholder);
     /// Adds an editor of the caller's own, which calls refresh() when it changes.
     void addRow(const QString &label, QWidget *editor);
+    /// Gives most of the sheet to a widget. The preview moves to a tab behind it.
+    void setMainView(const QString &title, QWidget *view);
     /// Shown when an outcome says that it means something.
     QCheckBox *addTick(const QString &text, bool on);
     /// The rows above all others; those that are there already keep what was entered.
@@ -107,6 +111,7 @@ public:
 Q_SIGNALS:
     /// A row of setFields has another value.
     void fieldChanged(const QString &path);
+    void outcomeShown(const csis::shell::EditSheet::Outcome &outcome);
     void keysRequested(const QList<csis::rules::KeyAccount> &accounts);
 
 protected:
@@ -146,6 +151,7 @@ private:
     QLabel *m_why;
     QLabel *m_notes;
     QLabel *m_count;
+    QLabel *m_previewTitle = nullptr;
     preview::CodeView *m_changes;
     QPushButton *m_apply;
     QPlainTextEdit *m_fingerprints;

@@ -2,19 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/people/userlist.h"
+#include "core/rules/verdict.h"
 #include "widgets/operations/editsheet.h"
-
-#include <QCoreApplication>
+#include "widgets/operations/importmodel.h"
 
 namespace csis::shell {
 
+class ColumnSelector;
+class ImportTable;
+class KeyLookup;
 class Workspace;
 
-/// The sheet that adds everyone in a pasted list or a CSV file, as one edit.
-class UserListSheet
+/// The sheet that imports a pasted list or a CSV file, as one edit. Its EditSheet owns it.
+class UserListSheet : public QObject
 {
-    Q_DECLARE_TR_FUNCTIONS(csis::shell::UserListSheet)
+    Q_OBJECT
 
 public:
     static void open(Workspace *workspace);
@@ -26,16 +28,34 @@ private:
         rules::VerdictPtr verdict;
         QString text;
         people::ColumnChoices columns;
-        QString restored; ///< names, as they were typed
-        QString file;
+        ImportTicks ticks;
+        Result<QDate> lastDay;
         QString group;
         rules::PublishedKeys published;
 
-        people::UserList list() const;
+        people::ImportRequest request() const;
+        people::ImportTarget target() const;
     };
 
+    UserListSheet(Workspace *workspace, EditSheet *sheet);
+
+    Input input() const;
+    void chooseFile();
+    void readList();
+    void showImport(const people::UserImport &import);
     static EditSheet::Outcome outcomeOf(const Input &input);
-    static void addProblems(EditSheet::Outcome &outcome, QStringList problems);
+    static QString buttonText(const people::UserImport &import);
+
+    Workspace *m_workspace;
+    EditSheet *m_sheet;
+    QPlainTextEdit *m_list;
+    ColumnSelector *m_columns;
+    ImportTable *m_table;
+    KeyLookup *m_lookup;
+    QLineEdit *m_lastDay = nullptr;
+    QComboBox *m_group = nullptr; ///< null for a project in one file
+    QPushButton *m_retry = nullptr;
+    QList<rules::KeyAccount> m_failedAccounts;
 };
 
 } // namespace csis::shell

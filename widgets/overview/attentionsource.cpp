@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/overview/attentionsource.h"
 
+#include "core/base/remedies.h"
 #include "core/overview/overviewtext.h"
 #include "widgets/look/icons.h"
 #include "widgets/operations/reviewoffer.h"
+#include "widgets/operations/userlistsheet.h"
 #include "widgets/overview/billedcommands.h"
 #include "widgets/overview/buttonrow.h"
 #include "widgets/overview/rowcommands.h"
@@ -35,19 +37,22 @@ void AttentionSource::setShowsBanner(bool showsBanner)
         refreshBanner();
 }
 
-void AttentionSource::setRunActive(bool active)
+QList<AttentionEntry> AttentionSource::groupedEntriesOf(const model::ItemRef &item)
 {
-    m_isRunActive = active;
-    refresh();
+    const overview::Summary &summary = *m_workspace->live()->summary();
+    QList<AttentionEntry> entries;
+    for (const Attention &one : summary.attention) {
+        if (one.affects(item) && !summary.lines.contains(one))
+            entries.append(entryOf(one));
+    }
+    return entries;
 }
 
 void AttentionSource::refresh()
 {
     m_entries = failedCommands();
-    for (const Attention &attention : m_workspace->live()->summary()->attention) {
-        if (!m_isRunActive || !attention.id.startsWith("apply."_L1))
-            m_entries.append(entryOf(attention));
-    }
+    for (const Attention &attention : m_workspace->live()->summary()->lines)
+        m_entries.append(entryOf(attention));
     refreshBanner();
     Q_EMIT changed();
 }
@@ -103,11 +108,13 @@ void AttentionSource::perform(const Attention &attention, const Attention::Butto
     using enum Attention::Fix;
     static const QMap<Attention::Fix, QString> actions{
         {Review, u"run.apply"_s},           {ShowRuns, u"view.runs"_s},    {SignIn, u"command.sign-in"_s},
-        {StartSandbox, u"sandbox.start"_s}, {Refresh, u"state.refresh"_s}, {CheckDrift, u"state.drift"_s},
+        {StartSandbox, u"sandbox.start"_s}, {Refresh, u"state.refresh"_s}, {ShowCost, u"view.cost"_s},
         {GetChanges, u"team.get"_s},        {Sync, u"state.sync"_s}};
     const overview::SummaryPtr summary = m_workspace->live()->summary();
     QList<overview::DeployedRow> rows = summary->rows;
-    rows.removeIf([&](const overview::DeployedRow &row) { return !attention.isAbout(row.item); });
+    rows.removeIf([&](const overview::DeployedRow &row) {
+        return button.fix == Start ? !attention.affects(row.item) : !attention.isAbout(row.item);
+    });
     const RowCommands commands(m_workspace, rows);
     const auto start = [this](const Result<CommandRequest> &request) {
         if (request)
@@ -115,7 +122,19 @@ void AttentionSource::perform(const Attention &attention, const Attention::Butto
         else
             m_workspace->showMessage(look::MessageBar::Kind::Info, request.error().message);
     };
+    if (!button.remains.isEmpty())
+        m_workspace->showMessage(look::MessageBar::Kind::Info, withoutCodeMarks(button.remains));
     switch (button.fix) {
+    case ShowItem:
+        return Q_EMIT itemAsked(attention.item);
+    case ShowPeople:
+        return Q_EMIT peopleAsked(attention.names(), attention.brief);
+    case ImportList:
+        return UserListSheet::open(m_workspace);
+    case Start:
+        return start(commands.start());
+    case Replace:
+        return m_resources->start(Operation::Replace, attention.item);
     case SetValue:
         return setValue(attention, button);
     case EditField:
@@ -156,13 +175,12 @@ void AttentionSource::setValue(const Attention &attention, const Attention::Butt
 {
     if (!m_workspace->requireValidated([this, attention, button] { setValue(attention, button); }))
         return;
-    const ReviewOffer::Texts before = ReviewOffer::textsOf(m_workspace);
-    Q_EMIT m_workspace->valueAsked(attention.item, button.key, button.value, button.title);
-    if (ReviewOffer::textsOf(m_workspace) != before)
-        ReviewOffer::showForEdit(m_workspace,
-                                 tr("%1 now has “%2: %3”. Nothing changes in AWS until you apply.")
-                                     .arg(attention.item.name, button.key, button.value),
-                                 before);
+    Q_EMIT m_workspace->valueAsked(attention.item, button.key, button.value, button.title,
+                                   [workspace = m_workspace, before = ReviewOffer::textsOf(m_workspace),
+                                    text = tr("%1 now has “%2: %3”. Nothing changes in AWS until you apply.")
+                                               .arg(attention.item.name, button.key, button.value)] {
+                                       ReviewOffer::showForEdit(workspace, text, before);
+                                   });
 }
 
 void AttentionSource::refreshBanner()
@@ -170,7 +188,7 @@ void AttentionSource::refreshBanner()
     look::MessageBar *bar = m_workspace->message(Topic::Attention);
     const auto problems = std::ranges::count_if(
         m_entries, [](const AttentionEntry &one) { return one.level <= Attention::Level::Warning; });
-    if (!m_showsBanner || problems == 0 || m_isRunActive) {
+    if (!m_showsBanner || problems == 0 || m_workspace->live()->summary()->facts.isRunActive) {
         if (!bar->isHidden() || problems == 0)
             m_bannerText.clear();
         bar->hide();

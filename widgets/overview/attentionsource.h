@@ -26,12 +26,14 @@ public:
     AttentionSource(Workspace *workspace, ResourceOperations *resources, QObject *parent);
 
     const QList<AttentionEntry> &entries() const { return m_entries; }
+    /// Those of an item that share their line with others, and so do not have their own buttons there.
+    QList<AttentionEntry> groupedEntriesOf(const model::ItemRef &item);
     void setShowsBanner(bool showsBanner);
-    /// An active run has recorded only a part of its work, which is no failure.
-    void setRunActive(bool active);
 
 Q_SIGNALS:
     void changed();
+    void itemAsked(const csis::model::ItemRef &item);
+    void peopleAsked(const QStringList &names, const QString &reason);
 
 private:
     void refresh();
@@ -48,7 +50,6 @@ private:
     std::function<void()> m_bannerFix;
     QString m_bannerText; ///< it is not shown again after the user has closed it
     bool m_showsBanner = true;
-    bool m_isRunActive = false;
 };
 
 } // namespace csis::shell

@@ -25,69 +25,48 @@ QIcon attentionIcon(overview::Attention::Level level)
 
 } // namespace
 
-AttentionView::AttentionView(Workspace *workspace, const AttentionSource *source)
-    : m_workspace(workspace), m_source(source), m_column(new QVBoxLayout(new QWidget)),
-      m_heading(new QLabel(tr("Needs attention"))), m_more(new ButtonRow)
+AttentionView::AttentionView() : m_column(new QVBoxLayout(this))
 {
-    m_column->setContentsMargins(look::spaceLarge, 0, look::spaceSmall, look::spaceSmall);
-    m_column->setSpacing(2);
-    m_heading->setFont(look::Look::heading(font()));
-    auto *header = new QHBoxLayout;
-    header->addWidget(m_heading);
-    header->addWidget(m_more, 1);
-    m_column->addLayout(header);
-    setWidget(m_column->parentWidget());
-    setWidgetResizable(true);
-    setFrameShape(QFrame::NoFrame);
-    setFocusPolicy(Qt::NoFocus);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setAccessibleName(m_heading->text());
-    connect(source, &AttentionSource::changed, this, &AttentionView::refresh);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(look::spaceTiny);
+    setAccessibleName(tr("Needs attention"));
     connect(&look::Look::instance(), &look::Look::changed, this, &AttentionView::refresh);
+    hide();
+}
+
+void AttentionView::setEntries(const QList<AttentionEntry> &entries)
+{
+    m_entries = entries;
+    refresh();
 }
 
 void AttentionView::refresh()
 {
-    constexpr qsizetype few = 3;
-    constexpr qsizetype most = 50;
-    const QList<AttentionEntry> &entries = m_source->entries();
-    qsizetype count = std::min(entries.size(), m_showsAll ? most : few);
-    for (qsizetype i = 0; i < count; ++i)
-        showLine(i, attentionIcon(entries[i].level), entries[i].text, entries[i].buttons);
-    if (entries.isEmpty() && !m_workspace->live()->summary()->rows.isEmpty())
-        showQuietLine(count++);
+    constexpr auto advice = overview::Attention::Level::Advice;
+    const auto folded = int(std::ranges::count(m_entries, advice, &AttentionEntry::level)) - 1;
+    qsizetype count = 0;
+    bool hasAdvice = false;
+    for (AttentionEntry entry : std::as_const(m_entries)) {
+        const bool isFirstAdvice = entry.level == advice && !std::exchange(hasAdvice, true);
+        if (isFirstAdvice && folded > 0)
+            entry.buttons.insert(entry.buttons.size() - 1,
+                                 {{},
+                                  m_showsAllAdvice ? tr("Less advice") : tr("More advice (%1)").arg(folded),
+                                  {},
+                                  {},
+                                  [this] {
+                                      m_showsAllAdvice = !m_showsAllAdvice;
+                                      refresh();
+                                  }});
+        if (entry.level != advice || isFirstAdvice || m_showsAllAdvice)
+            showLine(count++, entry);
+    }
     for (qsizetype i = count; i < m_lines.size(); ++i)
         m_lines[i].widget->hide();
-    QList<PaletteEntry> more;
-    if (entries.size() > few)
-        more.append(
-            {{}, m_showsAll ? tr("Show fewer") : tr("Show all %1").arg(entries.size()), {}, {}, [this] {
-                 m_showsAll = !m_showsAll;
-                 refresh();
-             }});
-    m_more->setEntries(more, m_heading->text());
-    m_heading->setVisible(!entries.isEmpty());
-    m_more->setVisible(!more.isEmpty());
     setVisible(count > 0);
-    fit();
 }
 
-void AttentionView::showQuietLine(qsizetype position)
-{
-    const overview::Summary &summary = *m_workspace->live()->summary();
-    if (!summary.isChecked())
-        showLine(position, look::icon(u"help"_s, look::Role::Muted),
-                 tr("It is not known yet whether anything needs attention."), {});
-    else
-        showLine(position, look::icon(u"ok"_s, look::Role::Ok),
-                 summary.facts.drift ? tr("Nothing needs attention.")
-                                     : tr("Nothing needs attention. Settings other than types and sizes were "
-                                          "not checked for drift."),
-                 {});
-}
-
-void AttentionView::showLine(qsizetype position, const QIcon &icon, const QString &text,
-                             const QList<PaletteEntry> &buttons)
+void AttentionView::showLine(qsizetype position, const AttentionEntry &entry)
 {
     constexpr int iconSize = 16;
     constexpr qsizetype longestText = 400;
@@ -106,24 +85,14 @@ void AttentionView::showLine(qsizetype position, const QIcon &icon, const QStrin
         m_column->addWidget(added.widget);
     }
     const Line &line = m_lines.at(position);
-    line.icon->setPixmap(icon.pixmap({iconSize, iconSize}, devicePixelRatioF()));
+    const QString &text = entry.text;
+    line.icon->setPixmap(attentionIcon(entry.level).pixmap({iconSize, iconSize}, devicePixelRatioF()));
     line.text->setText(text.size() > longestText ? text.first(longestText) + u'…' : text);
-    line.buttons->setEntries(buttons, line.text->text());
+    line.text->setForegroundRole(entry.level == overview::Attention::Level::Unchecked
+                                     ? QPalette::PlaceholderText
+                                     : QPalette::WindowText);
+    line.buttons->setEntries(entry.buttons, line.text->text());
     line.widget->show();
-}
-
-void AttentionView::resizeEvent(QResizeEvent *event)
-{
-    QScrollArea::resizeEvent(event);
-    fit();
-}
-
-void AttentionView::fit()
-{
-    m_column->activate();
-    setFixedHeight(std::min(m_column->hasHeightForWidth() ? m_column->totalHeightForWidth(viewport()->width())
-                                                          : m_column->totalSizeHint().height(),
-                            window()->height() * 2 / 5));
 }
 
 } // namespace csis::shell

@@ -4,7 +4,7 @@
 
 #include "widgets/overview/attentionsource.h"
 
-#include <QScrollArea>
+#include <QWidget>
 
 class QLabel;
 class QVBoxLayout;
@@ -13,17 +13,16 @@ namespace csis::shell {
 
 class ButtonRow;
 
-/// "Needs attention": the first few entries with their buttons, and the others on request. Without entries it
-/// is one line that says what was checked.
-class AttentionView : public QScrollArea
+/// Entries of "Needs attention" with their buttons. Only advice is ever folded.
+class AttentionView : public QWidget
 {
     Q_OBJECT
 
 public:
-    AttentionView(Workspace *workspace, const AttentionSource *source);
+    AttentionView();
 
-protected:
-    void resizeEvent(QResizeEvent *event) override;
+    /// It hides itself if there are none.
+    void setEntries(const QList<AttentionEntry> &entries);
 
 private:
     /// The widgets of one entry.
@@ -36,18 +35,12 @@ private:
     };
 
     void refresh();
-    void showLine(qsizetype position, const QIcon &icon, const QString &text,
-                  const QList<PaletteEntry> &buttons);
-    void showQuietLine(qsizetype position);
-    void fit();
+    void showLine(qsizetype position, const AttentionEntry &entry);
 
-    Workspace *m_workspace;
-    const AttentionSource *m_source;
+    QList<AttentionEntry> m_entries;
     QVBoxLayout *m_column;
-    QLabel *m_heading;
-    ButtonRow *m_more;
     QList<Line> m_lines;
-    bool m_showsAll = false;
+    bool m_showsAllAdvice = false;
 };
 
 } // namespace csis::shell

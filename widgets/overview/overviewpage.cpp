@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/overview/overviewpage.h"
 
-#include "widgets/look/icons.h"
+#include "widgets/overview/costtab.h"
+#include "widgets/overview/overviewcorner.h"
+#include "widgets/overview/peopletab.h"
 #include "widgets/overview/rowcommands.h"
 #include "widgets/statepage/applyhistorywindow.h"
 
 #include <QAction>
-#include <QHBoxLayout>
-#include <QMenu>
-#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
@@ -19,14 +18,18 @@ OverviewPage::OverviewPage(Workspace *workspace, ItemOperations *items, Resource
     : m_workspace(workspace), m_schedule(new StatusSchedule(workspace, this)),
       m_attention(new AttentionSource(workspace, resources, this)),
       m_map(new MapPage(workspace, items, resources)),
-      m_tab(new OverviewTab(workspace, m_schedule, m_attention, m_map)),
-      m_images(new ImagesView(workspace, resources)), m_metaState(new StateView)
+      m_tab(new OverviewTab(workspace, m_schedule, m_attention, m_map)), m_cost(new CostTab(workspace)),
+      m_people(new PeopleTab(workspace, items)), m_images(new ImagesView(workspace, resources)),
+      m_metaState(new StateView)
 {
     addActions();
     setDocumentMode(true);
     setAccessibleName(tr("Overview"));
-    setCornerWidget(makeCorner());
+    m_corner = new OverviewCorner(workspace, m_schedule);
+    setCornerWidget(m_corner);
     addTab(m_tab, tr("Resources"));
+    addTab(m_cost, tr("Cost"));
+    addTab(m_people, tr("People"));
     addTab(m_metaState, tr("Meta-state"));
     const int imagesTab = addTab(m_images, tr("Images"));
     connect(workspace, &Workspace::verdictChanged, this, [this, imagesTab] {
@@ -49,6 +52,21 @@ OverviewPage::OverviewPage(Workspace *workspace, ItemOperations *items, Resource
             m_metaState->setVerdict(m_workspace->verdict());
     });
     connect(this, &QTabWidget::currentChanged, workspace->refresher(), &Refresher::visibilityChanged);
+    connect(this, &QTabWidget::currentChanged, this, &OverviewPage::refreshCorner);
+    connect(m_corner, &OverviewCorner::viewChosen, this, &OverviewPage::showResources);
+    connect(m_attention, &AttentionSource::itemAsked, this, [this](const model::ItemRef &item) {
+        if (item.kind == "users"_L1) {
+            showTab(m_people);
+            return m_people->reveal(item.name);
+        }
+        showTab(m_tab);
+        list()->reveal(ResourceModel::key(item));
+    });
+    connect(m_attention, &AttentionSource::peopleAsked, this,
+            [this](const QStringList &names, const QString &reason) {
+                showTab(m_people);
+                m_people->showOnly(names, reason);
+            });
     connect(m_metaState, &StateView::itemAsked, workspace, &Workspace::showItem);
     connect(m_metaState, &StateView::operationAsked, resources, &ResourceOperations::start);
 }
@@ -100,8 +118,12 @@ void OverviewPage::addActions()
                                 [this] { m_schedule->refresh(); });
     m_workspace->actions()->add(u"state.drift"_s, u"compare"_s, tr("Check for drift"), {}, [this] {
         m_workspace->action(u"view.state"_s)->trigger();
-        m_schedule->checkDrift();
+        m_schedule->checkDrift(true);
     });
+    m_workspace->actions()->add(u"view.cost"_s, {}, tr("Show the cost of this month"), {},
+                                [this] { showTab(m_cost); });
+    m_workspace->actions()->add(u"view.people"_s, u"user"_s, tr("Show the people"), {},
+                                [this] { showTab(m_people); });
     m_workspace->actions()->add(u"state.history"_s, u"runs"_s, tr("History of applies…"), {},
                                 [this] { ApplyHistoryWindow::showFor(m_workspace); });
     m_workspace->actions()->add(u"state.import-storage"_s, u"add"_s, tr("Import a storage…"), {}, [this] {
@@ -112,32 +134,24 @@ void OverviewPage::addActions()
     });
 }
 
-QWidget *OverviewPage::makeCorner()
+void OverviewPage::showTab(QWidget *tab)
 {
-    auto *drift = new QToolButton;
-    drift->setDefaultAction(m_workspace->action(u"state.drift"_s));
-    auto *more = new QToolButton;
-    more->setText(tr("More"));
-    more->setPopupMode(QToolButton::InstantPopup);
-    more->setMenu(new QMenu(more));
-    for (const QString &id : {u"state.history"_s, u"state.sync"_s, u"state.import-storage"_s,
-                              u"state.import"_s, u"sandbox.reset"_s})
-        more->menu()->addAction(m_workspace->action(id));
-    auto *corner = new QWidget;
-    auto *row = new QHBoxLayout(corner);
-    row->setContentsMargins(0, 0, look::space, 0);
-    for (QToolButton *button : {drift, more}) {
-        button->setAutoRaise(true);
-        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        row->addWidget(button);
-    }
-    return corner;
+    m_workspace->action(u"view.state"_s)->trigger();
+    setCurrentWidget(tab);
+    tab->setFocus();
+}
+
+void OverviewPage::refreshCorner()
+{
+    m_corner->setShowsMap(currentWidget() == m_tab ? std::optional(m_tab->showsMap()) : std::nullopt);
 }
 
 model::ItemRef OverviewPage::currentItem() const
 {
     if (m_map->isVisible())
         return m_map->view()->selectedItem();
+    if (m_people->isVisible())
+        return m_people->currentItem();
     return m_metaState->isVisible() ? m_metaState->currentItem() : list()->currentItem();
 }
 
@@ -145,6 +159,7 @@ void OverviewPage::showResources(bool asMap)
 {
     setCurrentWidget(m_tab);
     m_tab->showMap(asMap);
+    refreshCorner();
     if (isVisible())
         m_tab->setFocus();
 }
@@ -154,7 +169,6 @@ void OverviewPage::setRunActive(bool active)
     if (m_schedule->isRunActive() == active)
         return;
     m_schedule->setRunActive(active);
-    m_attention->setRunActive(active);
 }
 
 void OverviewPage::connectTo(const QString &instance)

@@ -10,7 +10,12 @@
 
 namespace csis::shell {
 
-/// The Overview page: what is deployed in the selected target, with tabs for its meta-state and its images.
+class CostTab;
+class OverviewCorner;
+class PeopleTab;
+
+/// The Overview page: what is deployed in the selected target, with tabs for its cost, its people, its
+/// meta-state and its images.
 class OverviewPage : public QTabWidget
 {
     Q_OBJECT
@@ -22,6 +27,8 @@ public:
     const AttentionSource *attention() const { return m_attention; }
     ResourceView *list() const { return m_tab->list(); }
     MapPage *map() const { return m_map; }
+    CostTab *cost() const { return m_cost; }
+    PeopleTab *people() const { return m_people; }
     ImagesView *images() const { return m_images; }
     StateView *metaState() const { return m_metaState; }
     model::ItemRef currentItem() const;
@@ -37,15 +44,19 @@ protected:
 
 private:
     void addActions();
-    QWidget *makeCorner();
+    void showTab(QWidget *tab);
+    void refreshCorner();
 
     Workspace *m_workspace;
     StatusSchedule *m_schedule;
     AttentionSource *m_attention;
     MapPage *m_map;
     OverviewTab *m_tab;
+    CostTab *m_cost;
+    PeopleTab *m_people;
     ImagesView *m_images;
     StateView *m_metaState;
+    OverviewCorner *m_corner = nullptr;
 };
 
 } // namespace csis::shell

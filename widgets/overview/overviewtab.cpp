@@ -2,45 +2,56 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/overview/overviewtab.h"
 
-#include "core/cost/costtext.h"
-#include "core/overview/overviewtext.h"
 #include "widgets/look/emptystate.h"
 #include "widgets/overview/attentionview.h"
 #include "widgets/overview/resourcedetails.h"
 #include "widgets/overview/switchchecklist.h"
+#include "widgets/overview/tiletexts.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
-#include <QProgressBar>
-#include <QPushButton>
+#include <QBoxLayout>
+#include <QScrollArea>
 #include <QStackedLayout>
-#include <QToolButton>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
-OverviewTab::OverviewTab(Workspace *workspace, StatusSchedule *schedule, const AttentionSource *attention,
+OverviewTab::OverviewTab(Workspace *workspace, StatusSchedule *schedule, AttentionSource *attention,
                          MapPage *map)
     : m_workspace(workspace), m_schedule(schedule), m_map(map), m_list(new ResourceView(workspace)),
-      m_empty(new look::EmptyState), m_body(new QStackedLayout), m_listWithDetails(new QWidget),
-      m_totals(new QLabel), m_readTime(new QLabel), m_progress(new QProgressBar), m_refresh(new QPushButton),
-      m_listButton(new QToolButton), m_mapButton(new QToolButton)
+      m_details(new ResourceDetails(workspace, m_list, attention)), m_empty(new look::EmptyState),
+      m_body(new QStackedLayout), m_listWithDetails(new QBoxLayout(QBoxLayout::LeftToRight, new QWidget)),
+      m_entries(new QScrollArea)
 {
-    auto *rows = new QVBoxLayout(m_listWithDetails);
     auto *column = new QVBoxLayout(this);
-    for (QVBoxLayout *one : {rows, column}) {
+    for (QBoxLayout *one : std::array<QBoxLayout *, 2>{m_listWithDetails, column}) {
         one->setContentsMargins(0, 0, 0, 0);
         one->setSpacing(0);
     }
-    rows->addWidget(m_list, 1);
-    rows->addWidget(new ResourceDetails(workspace, m_list));
-    column->addLayout(makeHeader());
+    auto *entries = new AttentionView;
+    entries->setContentsMargins(look::spaceLarge, 0, look::spaceSmall, look::space);
+    m_entries->setObjectName(u"attention"_s);
+    m_entries->setWidget(entries);
+    m_entries->setWidgetResizable(true);
+    m_entries->setFrameShape(QFrame::NoFrame);
+    m_entries->setFocusPolicy(Qt::NoFocus);
+    m_entries->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_entries->hide();
+    connect(attention, &AttentionSource::changed, this, [this, attention, entries] {
+        entries->setEntries(attention->entries());
+        m_entries->setVisible(!attention->entries().isEmpty());
+        arrange();
+    });
+    entries->installEventFilter(this);
+    connect(m_list, &ResourceView::heightChanged, this, &OverviewTab::arrange, Qt::QueuedConnection);
+    m_listWithDetails->addWidget(m_list, 1);
+    m_listWithDetails->addWidget(m_details);
+    column->addWidget(makeTiles());
     column->addWidget(new SwitchChecklist(workspace));
-    column->addWidget(new AttentionView(workspace, attention));
+    column->addWidget(m_entries);
     column->addLayout(m_body, 1);
     m_body->addWidget(m_empty);
-    m_body->addWidget(m_listWithDetails);
+    m_body->addWidget(m_listWithDetails->parentWidget());
     m_body->addWidget(m_map);
 
     // Moving through the list with the keys must not ask every instance on the way.
@@ -55,97 +66,87 @@ OverviewTab::OverviewTab(Workspace *workspace, StatusSchedule *schedule, const A
             selected.size() == 1 && selected.first().isRunning())
             Q_EMIT m_workspace->live()->answersNeeded({selected.first().item.name});
     });
-    for (const auto slot : {&OverviewTab::refreshHeader, &OverviewTab::refreshBody}) {
-        connect(schedule, &StatusSchedule::activityChanged, this, slot);
+    connect(schedule, &StatusSchedule::activityChanged, this, &OverviewTab::refreshBody);
+    for (const auto slot : {&OverviewTab::refreshTiles, &OverviewTab::refreshBody})
         connect(workspace->live(), &LiveStatus::summaryChanged, this, slot);
-    }
-    showMap(false);
+    refreshTiles();
+    refreshBody();
 }
 
-QLayout *OverviewTab::makeHeader()
+QWidget *OverviewTab::makeTiles()
 {
-    constexpr int progressWidth = 60;
-    QFont large = look::Look::heading(font());
-    large.setPointSizeF(large.pointSizeF() * 1.15);
-    m_totals->setFont(large);
-    m_readTime->setForegroundRole(QPalette::PlaceholderText);
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(0);
-    for (QLabel *label : {m_totals, m_readTime}) {
-        label->setTextFormat(Qt::PlainText);
-        label->setWordWrap(true);
-        texts->addWidget(label);
-    }
-    m_totals->setToolTip(
-        tr("These are estimates for the instances and EBS volumes, without data transfer or discounts."));
-    m_progress->setRange(0, 0);
-    m_progress->setFixedWidth(progressWidth);
-    m_progress->setAccessibleName(tr("Reading the status…"));
-    connect(m_refresh, &QPushButton::clicked, this,
-            [this] { m_progress->isHidden() ? m_schedule->refresh() : m_schedule->cancel(); });
-    auto *row = new QHBoxLayout;
-    row->setContentsMargins(look::spaceLarge, look::spaceSmall, look::space, look::spaceSmall);
-    row->setSpacing(look::spaceTiny);
-    row->addLayout(texts, 1);
-    row->addWidget(m_progress);
-    row->addWidget(m_refresh);
-    row->addSpacing(look::spaceSmall);
-    for (const auto &[button, text] :
-         {std::pair(m_listButton, tr("List")), std::pair(m_mapButton, tr("Map"))}) {
-        button->setText(text);
-        button->setCheckable(true);
-        row->addWidget(button);
-        connect(button, &QToolButton::clicked, this,
-                [this, isMap = button == m_mapButton] { showMap(isMap); });
-    }
-    return row;
+    auto *row = new QHBoxLayout(new QWidget);
+    row->setContentsMargins(look::space, look::space, look::space, look::space);
+    row->setSpacing(look::space);
+    const auto add = [&](const QString &title, int share, const QString &action) {
+        auto *tile = new Tile(title);
+        row->addWidget(tile, share);
+        connect(tile, &Tile::clicked, this, [this, action] { m_workspace->action(action)->trigger(); });
+        return tile;
+    };
+    m_tiles = {add(tr("Running"), 3, u"view.state"_s), add(tr("This month"), 5, u"view.cost"_s),
+               add(tr("People"), 4, u"view.people"_s), add(tr("Checked"), 6, u"state.refresh"_s)};
+    return row->parentWidget();
 }
 
 void OverviewTab::showMap(bool showsMap)
 {
-    m_mapButton->setChecked(showsMap);
-    m_listButton->setChecked(!showsMap);
+    m_showsMap = showsMap;
     refreshBody();
 }
 
-void OverviewTab::refreshHeader()
+void OverviewTab::refreshTiles()
 {
-    using overview::OverviewText;
     const overview::Summary &summary = *m_workspace->live()->summary();
-    const overview::Facts &facts = summary.facts;
-    const bool isBusy = m_schedule->isReading() || m_schedule->isCheckingDrift();
-    m_progress->setVisible(isBusy);
-    m_refresh->setText(isBusy ? tr("Cancel") : tr("Refresh"));
-    m_refresh->setEnabled(!m_schedule->isRunActive());
-    m_totals->setText(summary.rows.isEmpty() ? QString() : OverviewText::totals(summary));
-    m_totals->setForegroundRole(summary.isChecked() ? QPalette::WindowText : QPalette::PlaceholderText);
-    QStringList notes;
-    if (facts.status.read.isValid())
-        notes << (facts.isStale ? tr("This is how it was %1.") : tr("Read %1."))
-                     .arg(OverviewText::when(facts.status.read, facts.now));
-    else if (!summary.rows.isEmpty())
-        notes << (m_schedule->isReading() ? tr("Reading the status…") : tr("The status has not been read."));
-    constexpr int secondsOfFreshUsage = 30 * 60;
-    if (facts.usage.read.isValid() && facts.usage.read.secsTo(facts.status.read) > secondsOfFreshUsage)
-        notes << tr("The cost so far was read %1.").arg(OverviewText::when(facts.usage.read, facts.now));
-    if (m_schedule->isCheckingDrift())
-        notes << tr("Checking for drift…");
-    else if (facts.drift && facts.drift->drift.isEmpty() && facts.drift->unavailable.isEmpty())
-        notes << tr("The check %1 found no drift.").arg(OverviewText::when(facts.drift->time, facts.now));
-    if (facts.isSandbox && !summary.rows.isEmpty())
-        notes << tr("The sandbox is simulated, and costs nothing.");
-    if (facts.usage.accountSpent)
-        notes << tr("AWS reports %1 this month for the whole account.")
-                     .arg(cost::CostText::money(*facts.usage.accountSpent));
-    m_readTime->setText(notes.join(u' '));
+    const TileTexts texts(summary);
+    m_tiles[0]->setContent(texts.running());
+    m_tiles[1]->setContent(texts.month());
+    m_tiles[2]->setContent(texts.people());
+    m_tiles[3]->setContent(texts.checked());
+    m_tiles[0]->parentWidget()->setHidden(summary.rows.isEmpty());
+}
+
+void OverviewTab::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    arrange();
+}
+
+bool OverviewTab::eventFilter(QObject * /*entries*/, QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest)
+        arrange();
+    return false;
+}
+
+// The details are beside the list where both have room, and below it otherwise.
+void OverviewTab::arrange()
+{
+    constexpr int charactersOfDetails = 46;
+    const QLayout *entries = m_entries->widget()->layout();
+    m_entries->setFixedHeight(std::min(entries->hasHeightForWidth() ? entries->totalHeightForWidth(width())
+                                                                    : entries->totalSizeHint().height(),
+                                       height() * 2 / 5));
+    const int narrowest = fontMetrics().averageCharWidth() * charactersOfDetails;
+    const bool isBeside = width() - narrowest >= m_list->neededWidth();
+    m_listWithDetails->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_details->setWide(!isBeside);
+    m_list->setMaximumHeight(isBeside ? QWIDGETSIZE_MAX : m_list->neededHeight() + look::spaceSmall);
+    if (isBeside)
+        m_details->setMaximumSize(narrowest + ((width() - narrowest - m_list->neededWidth()) / 2),
+                                  QWIDGETSIZE_MAX);
+    else
+        m_details->setMaximumSize(QWIDGETSIZE_MAX, QWIDGETSIZE_MAX);
+    m_listWithDetails->setStretch(0, isBeside ? 1 : 3);
+    m_listWithDetails->setStretch(1, 2);
 }
 
 void OverviewTab::refreshBody()
 {
     const bool hadFocus =
         m_body->currentWidget()->isAncestorOf(window()->focusWidget()) || m_empty->hasFocus();
-    QWidget *shown = m_mapButton->isChecked()          ? static_cast<QWidget *>(m_map)
-                     : m_list->model()->rowCount() > 0 ? m_listWithDetails
+    QWidget *shown = m_showsMap                        ? static_cast<QWidget *>(m_map)
+                     : m_list->model()->rowCount() > 0 ? m_listWithDetails->parentWidget()
                                                        : m_empty;
     if (shown == m_empty) {
         const bool offersCloud =
@@ -163,7 +164,7 @@ void OverviewTab::refreshBody()
             m_empty->setContent(u"state"_s, tr("Nothing is deployed"),
                                 tr("Instances and storages appear here after an apply to this target."));
     }
-    setFocusProxy(shown == m_listWithDetails ? m_list : shown);
+    setFocusProxy(shown == m_listWithDetails->parentWidget() ? m_list : shown);
     if (m_body->currentWidget() == shown)
         return;
     m_body->setCurrentWidget(shown);

@@ -30,7 +30,8 @@ void ResourceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
     const look::Look &look = look::Look::instance();
     const overview::DeployedRow *row = m_model->item(index);
     const RowCells::Cell cell = m_model->cell(index);
-    QRect area = option.rect.adjusted(look::spaceTiny, 2, -look::spaceSmall, -2);
+    const int margin = std::max((option.rect.height() / 2) - option.fontMetrics.height() - 1, 2);
+    QRect area = option.rect.adjusted(look::spaceTiny, margin, -look::spaceSmall, -margin);
     if (const auto icon = index.data(Qt::DecorationRole).value<QIcon>(); !icon.isNull()) {
         icon.paint(painter, area.left(), area.center().y() - (iconSize / 2), iconSize, iconSize);
         area.setLeft(area.left() + iconSize + look::spaceSmall);
@@ -61,7 +62,10 @@ void ResourceDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
 QSize ResourceDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int line = option.fontMetrics.height();
-    return {0, m_model->isGroup(index) ? line + look::spaceSmall : (2 * line) + look::spaceTiny + 2};
+    // A few rows get more room, and many are dense.
+    constexpr int few = 8;
+    const int padding = m_model->rowCount({}) <= few ? look::space + 2 : look::spaceTiny + 2;
+    return {0, (m_model->isGroup(index) ? line + 2 : 2 * line) + padding};
 }
 
 } // namespace csis::shell

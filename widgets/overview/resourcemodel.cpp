@@ -31,8 +31,8 @@ QList<ResourceModel::Node> ResourceModel::nodesOf(const overview::Summary &summa
             instances.insert(row.item.name, add(0, key(row.item), Kind::Item, i));
         else if (row.hosts.size() == 1)
             add(instances.value(row.hosts.first()), key(row.item), Kind::Item, i);
-        else
-            add(group(row.isPerson() ? Kind::People : Kind::Storages), key(row.item), Kind::Item, i);
+        else if (!row.isPerson())
+            add(group(Kind::Storages), key(row.item), Kind::Item, i);
     }
     const auto &billed = summary.facts.status.billed;
     for (qsizetype i = 0; billed && i < billed->size(); ++i)
@@ -79,13 +79,6 @@ QString ResourceModel::groupTitle(const Node &group) const
     const QString count = QString::number(group.children.size());
     if (group.kind == Kind::Storages)
         return tr("Shared and unattached storage: %1").arg(count);
-    if (group.kind == Kind::People) {
-        const auto keyless = std::ranges::count_if(m_summary->rows, [](const overview::DeployedRow &row) {
-            return row.isPerson() && row.isDeclared && !row.hasKey;
-        });
-        return keyless == 0 ? tr("People: %1").arg(count)
-                            : tr("People: %1, of whom %2 without a key").arg(count, QString::number(keyless));
-    }
     cost::Estimate total;
     for (const operations::BilledResource &one : *m_summary->facts.status.billed)
         total.append(BilledCommands::costOf(one));

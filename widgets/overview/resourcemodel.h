@@ -8,14 +8,14 @@
 
 namespace csis::shell {
 
-/// The tree of the Overview: each instance with its own storages, and then groups of the other storages, the
-/// people, and what else is billed.
+/// The tree of the Overview: each instance with its own storages, and then groups of the other storages
+/// and of what else is billed.
 class ResourceModel : public QAbstractItemModel
 {
     Q_OBJECT
 
 public:
-    enum class Kind { Item, Billed, Storages, People, AlsoBilled };
+    enum class Kind { Item, Billed, Storages, AlsoBilled };
 
     ResourceModel(const LiveStatus *live, QObject *parent)
         : QAbstractItemModel(parent), m_live(live), m_summary(live->summary())

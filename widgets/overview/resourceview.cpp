@@ -24,12 +24,15 @@ using namespace Qt::StringLiterals;
 
 namespace csis::shell {
 
+// About how many characters each column of RowCells needs.
+constexpr std::array columnCharacters{25, 29, 17, 12, 18};
+
 ResourceView::ResourceView(Workspace *workspace)
     : m_workspace(workspace), m_model(new ResourceModel(workspace->live(), this))
 {
     setModel(m_model);
     setItemDelegate(new ResourceDelegate(m_model, this));
-    setAccessibleName(tr("Instances, storages and people"));
+    setAccessibleName(tr("Instances and storages"));
     setFrameShape(QFrame::NoFrame);
     setSelectionMode(ExtendedSelection);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -55,6 +58,7 @@ ResourceView::ResourceView(Workspace *workspace)
         connect(this, signal, this, [this](const QModelIndex &index) {
             if (!m_isArranging)
                 m_folds.insert(m_model->key(index), isExpanded(index));
+            Q_EMIT heightChanged();
         });
     }
     connect(this, &QTreeView::activated, this, [this](const QModelIndex &index) {
@@ -87,6 +91,7 @@ void ResourceView::refresh()
         }
     }
     m_placing.start();
+    Q_EMIT heightChanged();
     Q_EMIT shownChanged();
 }
 
@@ -105,8 +110,7 @@ void ResourceView::arrangeGroups()
             setFirstColumnSpanned(row, {}, true);
         setExpanded(index,
                     m_folds.value(m_model->key(index),
-                                  kind == AlsoBilled ? resources == 0
-                                                     : kind != People && resources <= mostUnfoldedRows));
+                                  kind == AlsoBilled ? resources == 0 : resources <= mostUnfoldedRows));
     }
 }
 
@@ -171,12 +175,10 @@ QList<PaletteEntry> ResourceView::buttonEntries(const QModelIndex &index)
         return BilledCommands(m_workspace, {*one}).entries();
     const overview::DeployedRow &row = *m_model->item(index);
     QList<PaletteEntry> entries = RowCommands(m_workspace, {row}).buttons();
-    const overview::Attention *entry = m_model->summary().attentionOf(row.item);
-    QString log = m_workspace->live()->activity(row.item).value_or(LiveStatus::Activity()).log;
-    if (log.isEmpty() && entry)
-        log = entry->log;
-    if (!log.isEmpty())
-        entries.prepend(ButtonRow::logEntry(m_workspace->window(), log));
+    const QString log = m_workspace->live()->activity(row.item).value_or(LiveStatus::Activity()).log;
+    if (!log.isEmpty()) // the column has room for three buttons
+        entries = QList{ButtonRow::logEntry(m_workspace->window(), log)} +
+                  entries.mid(std::max<qsizetype>(entries.size() - 1, 0));
     entries.append({u"more"_s, tr("More"), {}, look::icon(u"more"_s), [this, key = m_model->key(index)] {
                         const QPoint corner =
                             m_buttons[key]->mapToGlobal(m_buttons[key]->rect().bottomLeft());
@@ -247,14 +249,6 @@ void ResourceView::contextMenuEvent(QContextMenuEvent *event)
     showMenu(event->globalPos());
 }
 
-void ResourceView::keyPressEvent(QKeyEvent *event)
-{
-    const QList<PaletteEntry> removal = event->key() == Qt::Key_Delete
-                                            ? RowCommands(m_workspace, selectedItems()).userRemoval()
-                                            : QList<PaletteEntry>();
-    removal.isEmpty() ? QTreeView::keyPressEvent(event) : removal.first().run();
-}
-
 // A soft ground keeps the colors of a selected row readable.
 void ResourceView::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
                            const QModelIndex &index) const
@@ -272,16 +266,34 @@ void ResourceView::drawRow(QPainter *painter, const QStyleOptionViewItem &option
         painter->fillRect(row.left(), row.top(), 3, row.height(), look.colour(look::Role::Accent));
 }
 
+int ResourceView::buttonsWidth() const
+{
+    constexpr int iconsAndMargins = 84;
+    return fontMetrics().horizontalAdvance(RowCommands::tr("Stop…") + RowCommands::tr("Connect…")) +
+           iconsAndMargins;
+}
+
+int ResourceView::neededWidth() const
+{
+    return buttonsWidth() +
+           (fontMetrics().averageCharWidth() * std::ranges::fold_left(columnCharacters, 0, std::plus()));
+}
+
+int ResourceView::neededHeight() const
+{
+    int needed = header()->sizeHint().height();
+    for (QModelIndex index = m_model->index(0, 0, {}); index.isValid() && needed < window()->height();
+         index = indexBelow(index))
+        needed += rowHeight(index);
+    return needed;
+}
+
 void ResourceView::resizeEvent(QResizeEvent *event)
 {
-    constexpr std::array shares{17, 13, 25, 11, 17, 17};
-    constexpr int iconsAndMargins = 105;
     QTreeView::resizeEvent(event);
-    const int buttons =
-        fontMetrics().horizontalAdvance(RowCommands::tr("Stop…") + RowCommands::tr("Connect…")) +
-        iconsAndMargins;
+    const int all = std::ranges::fold_left(columnCharacters, 0, std::plus());
     for (int column = 0; column < RowCells::Buttons; ++column)
-        setColumnWidth(column, (viewport()->width() - buttons) * shares.at(column) / 100);
+        setColumnWidth(column, (viewport()->width() - buttonsWidth()) * columnCharacters.at(column) / all);
     m_placing.start();
 }
 

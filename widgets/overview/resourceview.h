@@ -25,6 +25,10 @@ public:
     QList<overview::DeployedRow> selectedItems() const;
     QList<operations::BilledResource> selectedBilled() const;
     QStringList instancesInView() const;
+    /// At this width, every column is shown without being cut.
+    int neededWidth() const;
+    /// The height at which it need not scroll.
+    int neededHeight() const;
     /// Unfolds and selects the row with this key.
     void reveal(const QString &key);
     /// Null if the row is out of view.
@@ -33,6 +37,7 @@ public:
 Q_SIGNALS:
     /// The selection or the contents of the rows.
     void shownChanged();
+    void heightChanged();
 
 protected:
     void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
@@ -41,9 +46,9 @@ protected:
     void scrollContentsBy(int dx, int dy) override;
     void updateGeometries() override;
     void contextMenuEvent(QContextMenuEvent *event) override;
-    void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    int buttonsWidth() const;
     void refresh();
     void arrangeGroups();
     void placeButtons();

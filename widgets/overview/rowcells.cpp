@@ -5,6 +5,7 @@
 #include "core/cost/costtext.h"
 #include "core/overview/overviewtext.h"
 #include "widgets/look/icons.h"
+#include "widgets/overview/tiletexts.h"
 
 using namespace Qt::StringLiterals;
 
@@ -14,19 +15,14 @@ using overview::OverviewText;
 
 QString RowCells::heading(int column)
 {
-    return QStringList{tr("Name"), tr("Type"), tr("Status"), tr("Use"), tr("People"), tr("Cost")}.value(
-        column);
+    return QStringList{tr("Name"), tr("Status"), tr("Use"), tr("Logged in"), tr("This month")}.value(column);
 }
 
 RowCells::Cell RowCells::cell(int column) const
 {
     switch (column) {
     case Name:
-        return {m_row.item.name, m_row.hosts.size() > 1 ? tr("on %1").arg(OverviewText::some(m_row.hosts))
-                                                        : m_row.storages.join(u", "_s)};
-    case Type:
-        return {OverviewText::type(m_row),
-                m_row.hourly ? tr("%1 an hour").arg(cost::CostText::money(*m_row.hourly)) : QString()};
+        return {m_row.item.name, OverviewText::type(m_row)};
     case Status:
         return status();
     case Use:
@@ -52,25 +48,20 @@ RowCells::Cell RowCells::note() const
                                             : Role::Muted};
     if (const QString pending = OverviewText::pending(m_row); !pending.isEmpty())
         return {{}, pending, Role::Change};
-    if (m_row.isPerson() && m_row.isDeclared && !m_row.hasKey)
-        return {{}, tr("has no SSH key"), Role::Warning};
     const overview::Attention *entry = m_summary.attentionOf(m_row.item);
     if (!entry || entry->level == overview::Attention::Level::Advice)
         return {};
-    if (entry->id == "backup.missed"_L1)
-        return {{}, entry->brief + u", "_s + OverviewText::backup(m_row, m_summary.facts.now), Role::Warning};
-    return {{}, entry->brief, entry->isProblem() ? Role::Warning : Role::Muted};
+    return {{},
+            entry->brief,
+            entry->level == overview::Attention::Level::Error ? Role::Error
+            : entry->isProblem()                              ? Role::Warning
+                                                              : Role::Muted};
 }
 
 RowCells::Cell RowCells::status() const
 {
     const QDateTime &now = m_summary.facts.now;
     Cell shown = note();
-    if (m_row.isPerson()) {
-        shown.text =
-            m_row.logins.isEmpty() ? tr("no account") : tr("on %1").arg(OverviewText::some(m_row.logins));
-        return shown;
-    }
     const QString state = !m_row.isDeployed ? u"not-launched"_s
                           : m_row.archived  ? u"archived"_s
                                             : m_row.state;
@@ -88,91 +79,67 @@ RowCells::Cell RowCells::status() const
         m_row.isInstance() ? OverviewText::stopping(m_row, now) : OverviewText::backup(m_row, now);
     if (shown.detail.isEmpty())
         return {shown.text, routine};
-    if (m_row.isRunning())
-        shown.text += u", "_s + routine;
     return shown;
 }
 
 RowCells::Cell RowCells::use() const
 {
-    constexpr double bytesPerGiB = 1 << 30;
     if (m_row.isInstance())
         return {!m_row.usage                     ? QString()
                 : !m_row.usage->hourly           ? tr("unknown")
                 : m_row.usage->hourly->isEmpty() ? tr("no metrics")
                                                  : QString()};
-    return {m_row.percentUsed() ? tr("%1 of %2 GiB")
-                                      .arg(qRound(double(m_row.disk->used) / bytesPerGiB))
-                                      .arg(qRound(double(m_row.disk->total) / bytesPerGiB))
-                                : QString()};
+    return {OverviewText::space(m_row)};
 }
 
 RowCells::Cell RowCells::people() const
 {
-    if (m_row.isPerson()) {
-        QStringList hosts;
-        for (const overview::DeployedRow &row : m_summary.rows) {
-            if (row.loggedIn && row.loggedIn->contains(m_row.item.name))
-                hosts.append(row.item.name);
-        }
-        return hosts.isEmpty() ? Cell() : Cell{tr("logged in"), hosts.join(u", "_s)};
-    }
-    if (!m_row.isInstance())
+    if (!m_row.isInstance() || !m_row.isRunning())
         return {};
-    QString accounts =
-        m_row.people.isEmpty() ? QString() : tr("%n account(s)", nullptr, int(m_row.people.size()));
-    if (m_row.ssh)
-        accounts = accounts.isEmpty() ? tr("SSH open") : tr("%1, SSH open").arg(accounts);
-    if (!m_row.isRunning())
-        return {{}, accounts};
     if (!m_row.loggedIn)
-        return {tr("logins unknown"), accounts};
+        return {{}, tr("not known")};
     const QStringList &names = *m_row.loggedIn;
     return {names.isEmpty()     ? tr("nobody")
             : names.size() == 1 ? names.first()
-                                : tr("%1 people: %2").arg(QString::number(names.size()), names.join(u", "_s)),
+                                : tr("%1 people").arg(names.size()),
             OverviewText::when(QDateTime::fromString(m_row.report.time, Qt::ISODate), m_summary.facts.now)};
 }
 
 RowCells::Cell RowCells::cost() const
 {
-    if (m_row.isPerson() || !m_row.isDeployed)
+    if (!m_row.isDeployed)
         return {};
-    const QString monthly = m_row.monthly         ? cost::CostText::amount(*m_row.monthly)
-                            : m_row.hasOnlyStatus ? QString()
-                                                  : tr("unknown");
+    const double monthly = m_row.monthly ? m_row.monthly->monthly : 0;
+    const QString price = m_row.hourly  ? tr("%1 an hour").arg(cost::CostText::money(*m_row.hourly))
+                          : monthly > 0 ? tr("%1 a month").arg(OverviewText::roughly(monthly))
+                                        : QString();
     if (!m_row.usage)
-        return {{}, monthly};
+        return {{}, price};
     return {m_row.usage->cost ? tr("%1 so far").arg(OverviewText::roughly(*m_row.usage->cost))
-                              : tr("so far unknown"),
-            monthly};
+                              : tr("not known"),
+            price};
 }
 
 QIcon RowCells::icon() const
 {
     using enum LiveStatus::Activity::Phase;
-    using look::Role;
+    using State = overview::Condition::State;
     const auto activity = m_live.activity(m_row.item);
-    const overview::Attention *entry = m_summary.attentionOf(m_row.item);
     if (activity && activity->phase <= Finished)
-        return look::icon(u"waiting"_s, Role::Accent);
-    if (m_row.isPerson())
-        return m_row.isDeclared && !m_row.hasKey ? look::icon(u"warning"_s, Role::Warning)
-                                                 : look::icon(u"user"_s, Role::Muted);
-    if ((activity && activity->phase == Failed) ||
-        (entry && entry->level == overview::Attention::Level::Error) || m_row.state == "error"_L1)
-        return look::icon(u"error"_s, Role::Error);
-    if (entry && entry->isProblem())
-        return look::icon(u"warning"_s, Role::Warning);
-    if (m_row.isDeployed && (m_row.state.isEmpty() || m_row.state == "unknown"_L1))
-        return look::icon(u"help"_s, Role::Muted);
+        return look::icon(u"waiting"_s, look::Role::Accent);
+    const State state = activity && activity->phase == Failed ? State::Error : m_summary.stateOf(m_row);
+    auto [name, role] = TileTexts::symbol(state);
+    if (state < State::Unchecked ||
+        (m_row.isDeployed && (m_row.state.isEmpty() || m_row.state == "unknown"_L1)))
+        return look::icon(name, role);
     const bool works = m_row.isVolume() ? m_row.state == "in-use"_L1
                                         : m_row.state == "running"_L1 || m_row.state == "available"_L1 ||
                                               m_row.state == "active"_L1;
-    const Role role = works && m_summary.isChecked() ? Role::Ok : Role::Muted;
     if (m_row.item.kind == "storages"_L1)
-        return look::icon(u"storage-"_s + m_row.type, role);
-    return look::icon(works ? u"ok"_s : m_row.state == "stopped"_L1 ? u"stop"_s : u"pending"_s, role);
+        name = u"storage-"_s + m_row.type;
+    else if (!works)
+        name = m_row.state == "stopped"_L1 ? u"stop"_s : u"pending"_s;
+    return look::icon(name, works ? role : look::Role::Muted);
 }
 
 } // namespace csis::shell

@@ -10,13 +10,13 @@
 
 namespace csis::shell {
 
-/// What the Overview shows in each column of an instance, a storage or a person.
+/// What the Overview shows in each column of an instance or a storage.
 class RowCells
 {
     Q_DECLARE_TR_FUNCTIONS(csis::shell::RowCells)
 
 public:
-    enum Column { Name, Type, Status, Use, People, Cost, Buttons, ColumnCount };
+    enum Column { Name, Status, Use, People, Cost, Buttons, ColumnCount };
 
     /// Two lines.
     struct Cell
@@ -33,7 +33,7 @@ public:
 
     static QString heading(int column);
     Cell cell(int column) const;
-    /// It is green only if AWS has just reported that the item works, and nothing about it needs attention.
+    /// It is green only if the item works, was checked, and needs no attention.
     QIcon icon() const;
     /// The result of a command, a problem, or what an apply would do. Only `detail` and its role are set.
     Cell note() const;

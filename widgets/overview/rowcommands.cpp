@@ -5,6 +5,7 @@
 #include "core/config/itemedits.h"
 #include "core/cost/instancetypes.h"
 #include "core/overview/overviewtext.h"
+#include "core/overview/snapshotlabel.h"
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/operations/guided.h"
@@ -137,11 +138,14 @@ Result<CommandRequest> RowCommands::restart() const
     if (m_rows.size() != 1 || !m_rows.first().isInstance() || isBusy(m_rows.first()))
         return unavailable(tr("Select one running instance."));
     const model::ItemRef &item = m_rows.first().item;
-    return inRows({tr("Restart %1").arg(item.name),
-                   tr("This ends all sessions and programs there."),
-                   {u"reboot"_s, u"--yes"_s},
-                   tr("Restart")},
-                  item.kind, {item.name}, tr("restarting…"));
+    const auto explain = [row = m_rows.first(), live = m_workspace->live()] {
+        const DeployedRow *newer = live->summary()->row(row.item);
+        return QString(tr("This ends all sessions and programs there.") + u"\n\n"_s +
+                       overview::OverviewText::logins(newer ? *newer : row, QDateTime::currentDateTimeUtc()));
+    };
+    CommandRequest request{tr("Restart %1").arg(item.name), explain(), {u"reboot"_s, u"--yes"_s}, tr("Restart")};
+    request.currentExplanation = explain;
+    return inRows(request, item.kind, {item.name}, tr("restarting…"));
 }
 
 QStringList RowCommands::instancesExcept(const QString &state) const
@@ -318,8 +322,7 @@ Result<CommandRequest> RowCommands::restore() const
         return unavailable(tr("Select one EBS volume that has a snapshot."));
     CommandField snapshot{tr("Snapshot"), u"name"_s};
     for (const operations::SnapshotStatus &one : *row.snapshots)
-        snapshot.choices.append(
-            {one.id, u"%1 (%2)"_s.arg(overview::OverviewText::dateAndTime(one.taken), one.id)});
+        snapshot.choices.append({one.id, overview::SnapshotLabel::of(one)});
     const CommandField name{.label = tr("New storage"),
                             .option = u"--as"_s,
                             .value =

@@ -34,8 +34,11 @@ StatusSchedule::StatusSchedule(Workspace *workspace, QWidget *page)
         m_isDue = true;
         m_awaitsBackend = false;
         readIfDue();
+        if (!m_isReading)
+            m_workspace->live()->markStale();
     });
     connect(workspace->live(), &LiveStatus::changed, this, &StatusSchedule::summarize);
+    connect(this, &StatusSchedule::activityChanged, this, &StatusSchedule::summarize);
     connect(workspace->live(), &LiveStatus::answersNeeded, this, &StatusSchedule::askInstances);
     connect(workspace, &Workspace::verdictChanged, this, [this] {
         if (m_page->isVisible() || m_awaitsBackend)
@@ -55,7 +58,7 @@ void StatusSchedule::clear()
     cancel();
     ++m_generation;
     m_isDue = m_awaitsBackend = m_wantsAnswers = true;
-    m_usageExpiry = {};
+    m_usageExpiry = m_driftExpiry = {};
     m_answerExpiry.clear();
     m_explainedStops.clear();
 }
@@ -67,8 +70,17 @@ void StatusSchedule::summarize()
         return;
     m_hasNewFacts = false;
     m_isSummarizing = true;
+    overview::Facts facts = m_workspace->overviewFacts();
+    facts.isRunActive = m_isRunActive;
+    facts.isChecking = isBusy();
+    QSet<QString> causes;
+    for (const LiveStatus::Activity &activity : m_workspace->live()->activities()) {
+        if (activity.retry)
+            causes.insert(activity.result);
+    }
+    facts.failedCommands = int(causes.size());
     workElsewhere(
-        this, [facts = m_workspace->overviewFacts()] { return overview::summarize(facts); },
+        this, [facts] { return overview::summarize(facts); },
         [this, generation = m_generation](const overview::SummaryPtr &summary) {
             m_isSummarizing = false;
             if (generation == m_generation)
@@ -83,27 +95,26 @@ void StatusSchedule::refresh()
     if (m_isRunActive)
         return;
     m_wantsAnswers = true;
-    m_usageExpiry = {};
+    m_usageExpiry = m_driftExpiry = {};
     m_answerExpiry.clear();
     m_workspace->live()->forgetResults();
     read();
-    if (m_workspace->live()->facts().drift)
-        checkDrift();
 }
 
-void StatusSchedule::checkDrift()
+void StatusSchedule::checkDrift(bool writesReport)
 {
     if (m_isRunActive)
         return;
     m_isCheckingDrift = true;
-    Q_EMIT driftAsked();
+    m_driftExpiry.setRemainingTime(15min);
+    Q_EMIT driftAsked(writesReport);
     Q_EMIT activityChanged();
 }
 
 void StatusSchedule::cancel()
 {
     m_expiry.stop();
-    m_isReading = m_isCheckingDrift = false;
+    m_isReading = m_isCheckingDrift = m_isAsking = false;
     Q_EMIT cancelAsked();
     Q_EMIT activityChanged();
 }
@@ -111,20 +122,22 @@ void StatusSchedule::cancel()
 void StatusSchedule::invalidate()
 {
     // A read that is under way may have missed the change.
-    const bool checksDrift = m_isCheckingDrift;
+    if (m_isCheckingDrift)
+        m_driftExpiry = {};
     cancel();
     m_workspace->live()->setCurrent(false);
     m_isDue = m_awaitsBackend = true;
     m_usageExpiry = {};
     readIfDue();
-    if (checksDrift)
-        checkDrift();
+    if (!m_isReading)
+        m_workspace->live()->markStale();
 }
 
 void StatusSchedule::setRunActive(bool active)
 {
     m_isRunActive = active;
     m_wantsAnswers = true;
+    m_driftExpiry = {};
     m_workspace->live()->setDrift(std::nullopt);
     invalidate();
 }
@@ -139,9 +152,12 @@ void StatusSchedule::readIfDue()
     }
     const config::ConfigurationPtr project = m_workspace->configuration(); // null after some errors
     const bool isCloud = m_workspace->target() == run::Target::Cloud;
-    const bool readsBackend =
-        std::exchange(m_awaitsBackend, false) && isCloud && project && hasSharedBackend(*project);
-    if (!m_page->isVisible() && !readsBackend)
+    // The other pages show a problem too, which an apply may just have resolved.
+    const bool isNeededElsewhere =
+        std::exchange(m_awaitsBackend, false) && ((isCloud && project && hasSharedBackend(*project)) ||
+                                                  (m_workspace->live()->status().read.isValid() &&
+                                                   m_workspace->live()->summary()->condition.problems > 0));
+    if (!m_page->isVisible() && !isNeededElsewhere)
         return;
     const meta::MetaState &meta = m_workspace->verdict()->meta;
     // In the cloud, a colleague may have applied what this checkout has no record of.
@@ -164,10 +180,11 @@ void StatusSchedule::setStatus(const Result<operations::DeploymentStatus> &statu
     m_isReading = false;
     m_workspace->live()->setStatus(status);
     m_expiry.start();
+    if (status)
+        readDetails();
     Q_EMIT activityChanged();
     if (!status)
         return;
-    readDetails();
     // Reading the status has renewed what is known about the backends.
     Q_EMIT backendsRead();
 }
@@ -176,6 +193,13 @@ void StatusSchedule::setDrift(const overview::DriftCheck &drift)
 {
     m_isCheckingDrift = false;
     m_workspace->live()->setDrift(drift);
+    Q_EMIT activityChanged();
+}
+
+void StatusSchedule::setAnswers(const QList<operations::InstanceStatus> &answers)
+{
+    m_isAsking = false;
+    m_workspace->live()->addAnswers(answers);
     Q_EMIT activityChanged();
 }
 
@@ -202,6 +226,8 @@ void StatusSchedule::readDetails()
         m_usageExpiry.setRemainingTime(15min);
         Q_EMIT usageAsked();
     }
+    if (isDeployed && m_driftExpiry.hasExpired())
+        checkDrift(false);
 }
 
 void StatusSchedule::askInstances(const QStringList &names)
@@ -215,8 +241,11 @@ void StatusSchedule::askInstances(const QStringList &names)
             due.append(name);
         }
     }
-    if (!due.isEmpty())
-        Q_EMIT answersAsked(due);
+    if (due.isEmpty())
+        return;
+    m_isAsking = true;
+    Q_EMIT answersAsked(due);
+    Q_EMIT activityChanged();
 }
 
 } // namespace csis::shell

@@ -22,6 +22,7 @@ void UsageChart::setRow(const overview::DeployedRow &row, const QDateTime &now)
     m_use = row.usage.value_or(overview::ItemUsage()).hourly.value_or(overview::HourlyUse());
     m_now = now;
     setAccessibleDescription(overview::OverviewText::use(row));
+    setToolTip(accessibleDescription());
     update();
 }
 
@@ -66,9 +67,9 @@ void UsageChart::paintEvent(QPaintEvent * /*event*/)
     const QRect area = rect().adjusted(0, line + look::spaceTiny, 0, -line);
     paintBars(painter, area, m_use, m_now);
     painter.setPen(look::Look::instance().colour(look::Role::Muted));
-    painter.drawText(rect(), Qt::AlignTop | Qt::AlignLeft,
-                     fontMetrics().elidedText(tr("Pale: the time that it ran. Strong: its CPU, up to 100%."),
-                                              Qt::ElideRight, width()));
+    painter.drawText(
+        rect(), Qt::AlignTop | Qt::AlignLeft,
+        fontMetrics().elidedText(tr("Hours running (pale) and CPU, 30 days"), Qt::ElideRight, width()));
     const QDateTime start = m_now.addDays(-overview::observedDays);
     for (int day = 1; day + (daysPerLabel / 2) < overview::observedDays; day += daysPerLabel) {
         const QDate date = start.toLocalTime().date().addDays(day);

@@ -87,8 +87,12 @@ void ApprovalBar::ask(const runreview::Review &review, bool isOutdated)
     m_apply->setText(review.asksToRevoke() ? tr("Revoke access")
                      : review.nameQuestion ? tr("Delete everything")
                                            : tr("Apply"));
-    m_confirmation->ask(destroys || review.nameQuestion ? tr("This destroys data.")
-                                                        : tr("This widens access."),
+    const bool onlyArchives = !review.nameQuestion && std::ranges::all_of(names, [&](const QString &name) {
+        return review.archives(name);
+    });
+    m_confirmation->ask(destroys && onlyArchives ? tr("A snapshot keeps the data, and the volume is deleted.")
+                        : destroys || review.nameQuestion ? tr("This destroys data.")
+                                                          : tr("This widens access."),
                         isOutdated ? QStringList() : names);
     if (isOutdated)
         m_question->setText(tr("This plan is out of date and cannot be applied."));

@@ -433,7 +433,7 @@ QWidget *ReviewCards::itemCard(const runreview::ItemChanges &item)
         card->header()->addWidget(look::makeBadge(tr("Applied"), look::Role::Muted));
     else if (QLabel *progress = progressBadge(item))
         card->header()->addWidget(progress);
-    else if (item.destroysData && !isCalledOff(m_review))
+    else if (item.destroysData && !isCalledOff(m_review) && !m_review.archives(item.item.name))
         card->header()->addWidget(look::makeBadge(tr("Destroys data"), look::Role::Destroy));
     card->header()->addWidget(look::makeBadge(ReviewText::action(item.action), actionRole(item.action)));
     if (!item.notes.isEmpty())

@@ -161,11 +161,13 @@ RunsPage::RunsPage(Workspace *workspace, ResourceOperations *resources)
         else
             applyRemedy({remedy});
     });
-    connect(
-        workspace, &Workspace::valueAsked, this,
-        [this](const model::ItemRef &item, const QString &key, const QString &value, const QString &title) {
-            applyRemedy({{Remedy::Kind::EditItem, {}, title}, item, {}, {key}, value});
-        });
+    connect(workspace, &Workspace::valueAsked, this,
+            [this](const model::ItemRef &item, const QString &key, const QString &value, const QString &title,
+                   const std::function<void()> &edited) {
+                m_workspace->whenValidated([=, this] {
+                    editItem({{Remedy::Kind::EditItem, {}, title}, item, {}, {key}, value}, edited);
+                });
+            });
     connectCurrentRun();
     connectHistory();
 }
@@ -557,7 +559,7 @@ void RunsPage::applyRemedy(const runreview::Remedy &remedy)
     }
 }
 
-void RunsPage::editItem(const runreview::Remedy &remedy)
+void RunsPage::editItem(const runreview::Remedy &remedy, const std::function<void()> &edited)
 {
     const auto project = m_workspace->configuration();
     if (!project || !project->item(remedy.item)) {
@@ -573,11 +575,14 @@ void RunsPage::editItem(const runreview::Remedy &remedy)
         return;
     }
     const rules::VerdictPtr verdict = m_workspace->validated();
-    const auto apply = [this, verdict, showField,
+    const auto apply = [this, verdict, showField, edited,
                         title = remedy.title](const Result<QList<FileEdit>> &edits) {
         const auto madeFor = [verdict](const QString &file) { return verdict->tree.files.value(file); };
-        if (edits && m_workspace->applyEdits(*edits, title, madeFor))
+        if (edits && m_workspace->applyEdits(*edits, title, madeFor)) {
+            if (edited)
+                edited();
             return;
+        }
         showField();
         m_workspace->showMessage(look::MessageBar::Kind::Warning,
                                  edits ? tr("Nothing was edited: the file has changed or is read-only.")

@@ -60,7 +60,7 @@ private:
     runreview::Review reviewOf(const run::RunFollower *follower);
     void reportResult();
     void applyRemedy(const runreview::Remedy &remedy);
-    void editItem(const runreview::Remedy &remedy);
+    void editItem(const runreview::Remedy &remedy, const std::function<void()> &edited = {});
     void confirmMigration(const QString &root);
     void notify(look::MessageBar::Kind kind, const QString &text);
     void showCurrentRun();

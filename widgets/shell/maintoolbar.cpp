@@ -6,6 +6,7 @@
 #include "widgets/look/card.h"
 #include "widgets/look/icons.h"
 #include "widgets/look/look.h"
+#include "widgets/overview/tiletexts.h"
 #include "widgets/run/runchoice.h"
 
 #include <QMenu>
@@ -50,6 +51,13 @@ MainToolBar::MainToolBar(Workspace *workspace) : FittingToolBar(tr("Toolbar")), 
     m_counter->setToolTip(tr("Show the problems"));
     connect(m_counter, &QToolButton::clicked, workspace->action(u"view.problems"_s), &QAction::trigger);
     m_counterAction = addWidget(m_counter);
+    m_condition->setAutoRaise(true);
+    m_condition->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    connect(m_condition, &QToolButton::clicked, workspace->action(u"view.state"_s), &QAction::trigger);
+    m_conditionAction = addWidget(m_condition);
+    m_conditionAction->setVisible(false);
+    connect(workspace->live(), &LiveStatus::summaryChanged, this, &MainToolBar::refreshCondition);
+    connect(workspace->live(), &LiveStatus::summaryChanged, this, &MainToolBar::refreshCost);
     toggleViewAction()->setVisible(false);
     connect(&look::Look::instance(), &look::Look::changed, this, &MainToolBar::refreshTarget);
     connect(workspace, &Workspace::runConfigurationChanged, this, &MainToolBar::refreshTarget);
@@ -108,21 +116,44 @@ void MainToolBar::refreshCost()
     m_costAction->setVisible(views && !views->cost.items.isEmpty());
     if (!views)
         return;
-    const bool over = views->cost.isOverBudget();
     // What depends on usage or has no price is named in the breakdown.
     const QString amount = views->cost.monthly > 0
                                ? cost::CostText::amount(cost::ItemCost{.monthly = views->cost.monthly})
                                : cost::CostText::amount(views->cost);
-    const bool isPartial = views->cost.hasUnknown && views->cost.monthly > 0;
-    const QString text = (over        ? tr("Over budget: %1")
-                          : isPartial ? tr("At least %1")
-                                      : tr("About %1"))
+    // An amount that has an upper limit in it is no lower limit.
+    const bool isUpperLimit = std::ranges::any_of(views->cost.items, &cost::ItemCost::isUpperLimit);
+    const bool isPartial = views->cost.hasUnknown && views->cost.monthly > 0 && !isUpperLimit;
+    // An upper limit raises no alarm while the Overview's forecast is within the budget.
+    const overview::CostOutlook &outlook = m_workspace->live()->summary()->outlook;
+    const bool over = views->cost.isOverBudget() &&
+                      !(isUpperLimit && outlook.forecast && outlook.forecast <= outlook.limit);
+    const QString overBudget = isUpperLimit ? tr("Over budget: up to %1") : tr("Over budget: %1");
+    const QString text = (over                         ? overBudget
+                          : isPartial                  ? tr("At least %1")
+                          : views->cost.isOverBudget() ? tr("Up to %1")
+                                                       : tr("About %1"))
                              .arg(amount);
     if (text != m_cost->text()) {
         m_cost->setIcon(over ? look::icon(u"warning"_s, look::Role::Warning) : QIcon());
         m_cost->setText(text);
         fit();
     }
+}
+
+void MainToolBar::refreshCondition()
+{
+    const overview::Summary &summary = *m_workspace->live()->summary();
+    const overview::Condition &condition = summary.condition;
+    const bool isShown = !summary.rows.isEmpty() || condition.problems > 0;
+    if (isShown == m_conditionAction->isVisible() && condition == m_shownCondition)
+        return;
+    m_shownCondition = condition;
+    const auto [icon, role] = TileTexts::symbol(condition.state);
+    m_condition->setIcon(look::icon(icon, role));
+    m_condition->setText(condition.headline());
+    m_condition->setToolTip(condition.text());
+    m_conditionAction->setVisible(isShown);
+    fit();
 }
 
 void MainToolBar::refreshTarget()
@@ -171,16 +202,16 @@ void MainToolBar::refreshCounter()
     if (warnings > 0)
         counts.append(tr("%n warning(s)", nullptr, warnings));
     if (counts.isEmpty())
-        counts.append(notes > 0 ? tr("%n note(s)", nullptr, notes) : tr("No problems"));
+        counts.append(notes > 0 ? tr("%n note(s)", nullptr, notes) : tr("Files are valid"));
     const QString counted = counts.join(u", "_s);
     m_counterAction->setVisible(m_workspace->verdict() != nullptr);
     if (counted != m_counter->text()) { // avoids a new layout on every key press
         m_counter->setIcon(look::icon(errors     ? u"error"_s
                                       : warnings ? u"warning"_s
-                                                 : u"ok"_s,
+                                                 : u"check"_s,
                                       errors     ? look::Role::Error
                                       : warnings ? look::Role::Warning
-                                                 : look::Role::Ok));
+                                                 : look::Role::Muted));
         m_counter->setText(counted);
         fit();
     }

@@ -23,9 +23,13 @@ private:
     void addRunButtons();
     void refreshTarget();
     void refreshCounter();
+    void refreshCondition();
     void refreshCost();
 
     Workspace *m_workspace;
+    QToolButton *m_condition = new QToolButton;
+    QAction *m_conditionAction = nullptr;
+    std::optional<overview::Condition> m_shownCondition;
     QToolButton *m_targetButton = nullptr;
     QToolButton *m_cost = new QToolButton;
     QAction *m_costAction = nullptr;

@@ -7,6 +7,7 @@
 #include "widgets/editor/editorview.h"
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
+#include "widgets/overview/peopletab.h"
 #include "widgets/run/runchoice.h"
 #include "widgets/run/runfollower.h"
 #include "widgets/shell/itemactions.h"
@@ -210,7 +211,7 @@ void MainWindow::connectPages()
     // The effect of Undo and Redo must be visible.
     for (const QString &id : {u"edit.undo"_s, u"edit.redo"_s})
         connect(m_workspace->action(id), &QAction::triggered, this, [this] {
-            if (!mapPage()->isVisible())
+            if (!mapPage()->isVisible() && !m_overview->people()->isVisible())
                 showPage(m_editPage);
         });
     connect(m_runsPage, &RunsPage::planFindingsChanged, this,

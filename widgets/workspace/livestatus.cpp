@@ -40,6 +40,7 @@ void LiveStatus::setLastKnown(const std::optional<operations::DeploymentStatus> 
                           .billed = status->billed,
                           .resized = status->resized};
         m_facts.isStale = true;
+        mergeAnswers();
     }
     if (usage && !m_facts.usage.read.isValid())
         m_facts.usage = *usage;
@@ -52,7 +53,17 @@ void LiveStatus::addAnswers(const QList<operations::InstanceStatus> &answers)
         if (!one.logins)
             one.report = m_answers.value(one.id).report;
         m_answers.insert(one.id, one);
+        if (one.people)
+            m_people.insert(one.id, *one.people);
     }
+    mergeAnswers();
+    Q_EMIT changed();
+}
+
+void LiveStatus::addPeopleReports(QHash<QString, operations::PeopleReport> reports)
+{
+    reports.insert(m_people);
+    m_people = reports;
     mergeAnswers();
     Q_EMIT changed();
 }
@@ -60,6 +71,8 @@ void LiveStatus::addAnswers(const QList<operations::InstanceStatus> &answers)
 void LiveStatus::mergeAnswers()
 {
     for (operations::InstanceStatus &instance : m_facts.status.instances) {
+        if (const auto people = m_people.constFind(instance.id); people != m_people.cend())
+            instance.people = *people;
         const auto answer = m_answers.constFind(instance.id);
         if (answer == m_answers.cend())
             continue;
@@ -72,6 +85,12 @@ void LiveStatus::mergeAnswers()
         instance.logins = instance.report == answer->report ? answer->logins : std::nullopt;
         instance.loginsProblem = answer->loginsProblem;
     }
+}
+
+void LiveStatus::markStale()
+{
+    if (m_facts.status.read.isValid() && !std::exchange(m_facts.isStale, true))
+        Q_EMIT changed();
 }
 
 void LiveStatus::setUsage(const overview::UsageReport &usage)
@@ -117,6 +136,7 @@ void LiveStatus::clear()
                .isCommitted = m_facts.isCommitted}; // they are the same for both targets
     m_isCurrent = false;
     m_answers.clear();
+    m_people.clear();
     m_activities.clear();
     setSummary(std::make_shared<overview::Summary>());
     Q_EMIT changed();

@@ -42,6 +42,11 @@ public:
                       const std::optional<overview::UsageReport> &usage);
     /// Their logins hold until these instances stop or start, and their reports until there are newer ones.
     void addAnswers(const QList<operations::InstanceStatus> &answers);
+    /// Call when the status is too old to vouch for, and no page is about to read it again.
+    void markStale();
+    /// The last logins and homes of an earlier session, by instance ID. They hold while an instance is
+    /// stopped.
+    void addPeopleReports(QHash<QString, operations::PeopleReport> reports);
     void setUsage(const overview::UsageReport &usage);
     void setDrift(const std::optional<overview::DriftCheck> &drift);
     void setCommitsBehind(int count);
@@ -81,6 +86,7 @@ private:
 
     overview::Facts m_facts;
     QHash<QString, operations::InstanceStatus> m_answers; ///< by ID
+    QHash<QString, operations::PeopleReport> m_people;
     overview::SummaryPtr m_summary = std::make_shared<overview::Summary>();
     QHash<model::ItemRef, Activity> m_activities;
     bool m_isCurrent = false;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "widgets/workspace/scopequestion.h"
 
+#include "core/yaml/writtentree.h"
 #include "widgets/workspace/elsewhere.h"
 #include "widgets/workspace/workspace.h"
 
@@ -15,12 +16,39 @@ namespace csis::shell {
 
 namespace {
 
-QMessageBox *scopeBox(const ScopeQuestion &question, QWidget *parent)
+QString namesOfOthers(const ScopeQuestion &question)
 {
     constexpr qsizetype mostNames = 6;
     const QStringList &others = question.forAll.others;
-    const QString names =
-        others.mid(0, mostNames).join(u", "_s) + (others.size() > mostNames ? u", …"_s : QString());
+    return others.mid(0, mostNames).join(u", "_s) + (others.size() > mostNames ? u", …"_s : QString());
+}
+
+// Each of the other entries may be rewritten, and there may be many, so this is not for the UI thread.
+Result<QList<FileEdit>> editsForOneEntry(const ScopeQuestion &question)
+{
+    config::ProjectEdit edit(question.source);
+    question.make(edit, {question.source.file, question.key});
+    return edit.edits();
+}
+
+// YAML cannot hide a key from an entry that merges another, so some edits have to replace an alias.
+QString effectOnSharing(const ScopeQuestion &question)
+{
+    const Result<QList<FileEdit>> edits = editsForOneEntry(question);
+    if (!edits || edits->isEmpty())
+        return {};
+    const yaml::Source after{question.source.file, yaml::apply(question.source, edits->first().edits)};
+    if (yaml::WrittenTree(after).aliases().size() >= yaml::WrittenTree(question.source).aliases().size())
+        return ScopeQuestion::tr("If you change only %1, the other settings stay shared.")
+            .arg(question.entry);
+    return ScopeQuestion::tr(
+               "Changing only %1 ends the sharing, because the shared settings are copied. After "
+               "that, a change such as closing a port has to be made in %1 and again in %2.")
+        .arg(question.entry, namesOfOthers(question));
+}
+
+QMessageBox *scopeBox(const ScopeQuestion &question, QWidget *parent)
+{
     auto *box = new QMessageBox(parent);
     box->setObjectName(u"scope"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -28,7 +56,9 @@ QMessageBox *scopeBox(const ScopeQuestion &question, QWidget *parent)
     box->setTextFormat(Qt::PlainText);
     box->setText(
         ScopeQuestion::tr("%1 shares its settings with %2 through a YAML anchor. Where should %3 change?")
-            .arg(question.entry, names, question.key.last().key));
+            .arg(question.entry, namesOfOthers(question), question.key.last().key));
+    workElsewhere(box, std::bind_front(effectOnSharing, question),
+                  [box](const auto &effect) { box->setInformativeText(*effect); });
     return box;
 }
 
@@ -55,13 +85,8 @@ void ScopeQuestion::ask(Workspace *workspace, QObject *owner,
         QObject::connect(all, &QPushButton::clicked, owner,
                          [question, apply] { apply(question.forAll.edits); });
         QObject::connect(one, &QPushButton::clicked, owner, [question, owner, apply] {
-            // Each of the other entries is rewritten, and there may be many.
-            const auto editOne = [source = question.source, key = question.key, make = question.make] {
-                config::ProjectEdit edit(source);
-                make(edit, {source.file, key});
-                return edit.edits();
-            };
-            workElsewhere(owner, editOne, [apply](const auto &edits) { apply(*edits); });
+            workElsewhere(owner, std::bind_front(editsForOneEntry, question),
+                          [apply](const auto &edits) { apply(*edits); });
         });
         box->open();
     });

@@ -178,9 +178,9 @@ Q_SIGNALS:
     void saveBytesAsked(const QString &name, const QByteArray &bytes);
     void commandAsked(const csis::shell::CommandRequest &request);
     void remedyAsked(const csis::Remedy &remedy);
-    /// To write a value into an entry, as an edit with that title.
+    /// To write a value into an entry, as an edit with that title. `edited` is called once that is done.
     void valueAsked(const csis::model::ItemRef &item, const QString &key, const QString &value,
-                    const QString &title);
+                    const QString &title, const std::function<void()> &edited = {});
     void runAsked(const csis::run::RunChoice &choice);
     /// To show a folder of the project in the file manager.
     void folderAsked(const QString &path);

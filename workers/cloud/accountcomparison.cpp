@@ -94,10 +94,11 @@ live::Readiness AccountComparison::all() const
     const Result<live::Readiness> compared = compareRoles(client, needs);
     live::Readiness found = compared.value_or(live::Readiness{unreadRoleShortfalls(needs), {}});
     if (!compared && !found.shortfalls.isEmpty())
-        found.unchecked.append(u"`access`, `permissions_boundary` (%1)"_s.arg(compared.error().message));
+        found.addUnchecked(u"`access`, `permissions_boundary`"_s, compared.error().message);
     const live::Readiness unfinished = parts.get();
     found.shortfalls += budget.get() + unfinished.shortfalls;
     found.unchecked += unfinished.unchecked;
+    found.causes += unfinished.causes;
     return found;
 }
 
@@ -106,7 +107,7 @@ live::Readiness AccountComparison::unfinishedParts() const
     live::Readiness found;
     const auto take = [&](const QString &what, const Missing &missing, const Remedy &remedy) {
         if (!missing)
-            found.unchecked.append(u"%1 (%2)"_s.arg(what, missing.error().message));
+            found.addUnchecked(what, missing.error().message);
         for (const QString &sentence : missing.value_or(QStringList()))
             found.shortfalls.append({live::Shortfall::Kind::Unfinished,
                                      sentence + u' ' + tr("Run `%1`.").arg(mention(remedy)),

@@ -8,7 +8,7 @@
 // provider does not wait for the answer to its request, so any of them can exist without being in a state.
 namespace csis::cloud {
 
-/// `action` is "start" or "stop". Returns the schedule's ID, or nothing.
+/// `action` is a key of aws::scheduleActions(). Returns the schedule's ID, or nothing.
 Result<QString> findSchedule(const AwsClient &client, const QString &instance, const QString &action);
 
 /// The names of the parameters that begin with this text.

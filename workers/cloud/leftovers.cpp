@@ -10,6 +10,16 @@ namespace csis::cloud {
 namespace {
 
 // It asks each service itself, because the tag index omits resources and lags behind.
+QDateTime billedSince(const QJsonObject &entry)
+{
+    for (const QStringView key : {u"startTime", u"createTime", u"creationTimestamp", u"launchTime"}) {
+        if (const QString time = deployed::textAt(entry, key); !time.isEmpty())
+            return QDateTime::fromString(time, Qt::ISODate);
+    }
+    const QJsonValue seconds = entry["CreationTime"_L1]; // of a file system
+    return seconds.isDouble() ? QDateTime::fromSecsSinceEpoch(qint64(seconds.toDouble())) : QDateTime();
+}
+
 void addListed(Leftovers &found, AccountView &account, const deployed::ResourceKind &kind,
                const LeftoverQuery &query)
 {
@@ -28,7 +38,8 @@ void addListed(Leftovers &found, AccountView &account, const deployed::ResourceK
                                 charges.isEmpty() ? QString() : kind.billedAs, tags.value(u"csis_storage"_s),
                                 QDateTime::fromString(textAt(entry, u"startTime"), Qt::ISODate),
                                 textAt(entry, u"status") == "in-use"_L1,
-                                kind.billedAs == "snapshot"_L1 ? tags.value(u"csis_instance"_s) : QString()});
+                                kind.billedAs == "snapshot"_L1 ? tags.value(u"csis_instance"_s) : QString(),
+                                billedSince(entry)});
     }
 }
 

@@ -30,6 +30,7 @@ struct Leftover
     QDateTime created = {};        ///< of a snapshot
     bool isAttached = false;
     QString instance = {}; ///< of the snapshot of a root volume
+    QDateTime since = {};  ///< from when it is billed, if AWS reports that
 };
 
 struct Leftovers

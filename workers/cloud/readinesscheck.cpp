@@ -84,7 +84,7 @@ private:
     bool note(const QString &what, const Result<void> &checked)
     {
         if (!checked)
-            m_result.unchecked.append(u"%1 (%2)"_s.arg(what, checked.error().message));
+            m_result.addUnchecked(what, checked.error().message);
         return checked.has_value();
     }
 

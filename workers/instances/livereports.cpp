@@ -81,6 +81,7 @@ void LiveReports::askAndAddTo(QList<operations::InstanceStatus> &instances)
             if (answer) {
                 status.report = answer->contents.report;
                 status.logins = answer->logins;
+                status.people = answer->people;
             } else {
                 status.loginsProblem = adviceOf(answer.error()).sentenceOr(answer.error().message);
             }

@@ -4,8 +4,10 @@
 
 #include "core/base/remedies.h"
 #include "core/live/refusals.h"
+#include "core/overview/overviewtext.h"
 #include "workers/cloud/powerchange.h"
 #include "workers/instances/instancefinder.h"
+#include "workers/instances/livereports.h"
 #include "workers/runs/say.h"
 
 #include <algorithm>
@@ -51,6 +53,29 @@ PowerWords wordsFor(PowerRequest::Action action)
 QString labelOf(const FoundInstance &found)
 {
     return u"'%1' (%2)"_s.arg(found.access.instance->name, found.machine.id);
+}
+
+// One line for each instance.
+QString loginLines(const DeployedProject &project, const QList<FoundInstance> &instances)
+{
+    LiveReports reports(project);
+    QList<operations::InstanceStatus> answers;
+    for (const FoundInstance &found : instances) {
+        answers.append({.name = found.access.instance->name, .id = found.machine.id});
+        if (found.machine.state == "running"_L1)
+            reports.prepare(found);
+    }
+    reports.askAndAddTo(answers);
+    QString lines;
+    for (const operations::InstanceStatus &answer : std::as_const(answers)) {
+        overview::DeployedRow row;
+        row.item.name = answer.name;
+        row.report = answer.report;
+        row.loggedIn = answer.logins;
+        row.loginsProblem = answer.loginsProblem;
+        lines += overview::OverviewText::logins(row, QDateTime::currentDateTimeUtc()) + u'\n';
+    }
+    return lines;
 }
 
 QString question(PowerRequest::Action action, const QList<FoundInstance> &instances)
@@ -136,8 +161,8 @@ CommandAnswer changePower(const DeployedProject &project, const PowerRequest &re
     const auto needsApproval = [&goal](const FoundInstance &found) { return found.machine.state != goal; };
     QList<FoundInstance> disturbed;
     std::ranges::copy_if(changing, std::back_inserter(disturbed), needsApproval);
-    if (request.action != PowerRequest::Action::Start && !disturbed.isEmpty() &&
-        !request.approves(question(request.action, disturbed))) {
+    if (request.action != PowerRequest::Action::Start && !disturbed.isEmpty() && !request.isApproved &&
+        !request.approves(loginLines(project, disturbed) + question(request.action, disturbed))) {
         answer.err.append(tr("Not approved; nothing was changed. Use --yes to skip the prompt."));
         changing.clear();
     }

@@ -17,6 +17,7 @@ struct PowerRequest
     std::function<bool(const QString &question)> approves; ///< asked once, before the first stop or reboot
     cloud::Progress progress;
     std::chrono::minutes wait{0}; ///< for capacity
+    bool isApproved = false;      ///< nobody is asked, and so neither are the instances who is logged in
 };
 
 /// Changes the instances together, and waits until EC2 reports each start or stop. A failure of one does not

@@ -91,9 +91,9 @@ QString newestSnapshotOf(AccountView &account, const QString &volume)
 class RealityQuery
 {
 public:
-    RealityQuery(AwsView &aws, Depth depth)
+    RealityQuery(AwsView &aws, Depth depth, bool readsSchedules)
         : m_aws(aws), m_configuration(*aws.tree().configuration), m_meta(aws.tree().meta), m_depth(depth),
-          m_questions(operations::questionsOf(m_configuration, m_meta))
+          m_readsSchedules(readsSchedules), m_questions(operations::questionsOf(m_configuration, m_meta))
     {
         constexpr int parallelRequests = 24;
         m_pool.setMaxThreadCount(parallelRequests);
@@ -193,10 +193,11 @@ private:
                         continue;
                     id.prepend(id.isEmpty() ? storage->lookup : storage->lookup + u'/');
                 }
-                start(account, part.found,
-                      [kind, id, asksForEach = m_depth >= Depth::Parts](AccountView &view) {
-                          return kind->find(view, id, asksForEach);
-                      });
+                const bool asksForEach = m_depth >= Depth::Parts ||
+                                         (m_readsSchedules && kind->type == "aws_scheduler_schedule"_L1);
+                start(account, part.found, [kind, id, asksForEach](AccountView &view) {
+                    return kind->find(view, id, asksForEach);
+                });
             }
         }
     }
@@ -236,6 +237,7 @@ private:
     const config::Configuration &m_configuration;
     const meta::MetaState &m_meta;
     Depth m_depth;
+    bool m_readsSchedules;
     operations::Questions m_questions;
     operations::Reality m_reality;
     QThreadPool m_pool;
@@ -243,9 +245,9 @@ private:
 
 } // namespace
 
-operations::Reality askReality(AwsView &aws, Depth depth)
+operations::Reality askReality(AwsView &aws, Depth depth, bool readsSchedules)
 {
-    return RealityQuery(aws, depth).run();
+    return RealityQuery(aws, depth, readsSchedules).run();
 }
 
 Result<std::optional<live::Resource>> askStorage(AwsView &aws, const Wanted &wanted)

@@ -17,7 +17,8 @@ enum class Depth {
 
 /// Asks AWS about what a project declares and records, with many requests at once. It is the only source of
 /// `status`, `drift`, `cost` and a run's check for drift.
-operations::Reality askReality(AwsView &aws, Depth depth);
+/// `readsSchedules` adds a request for each schedule at a depth that would leave them out.
+operations::Reality askReality(AwsView &aws, Depth depth, bool readsSchedules = false);
 
 /// Nothing if the storage does not exist.
 Result<std::optional<live::Resource>> askStorage(AwsView &aws, const operations::Wanted &wanted);

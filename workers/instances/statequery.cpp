@@ -112,10 +112,12 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
         return {1, {}, {u"state: "_s + environment.error().message}};
     CommandAnswer answer;
     const bool lasting = sessionsLast(*tree->configuration, *environment, answer.err);
-    Result<operations::StateReport> report = queryState(*tree, runId(started), *environment, true);
+    AwsView aws(*tree, *environment);
+    Result<operations::StateReport> report =
+        request.writesReport ? queryState(*tree, runId(started), *environment, true)
+                             : operations::compareState(*tree->configuration, tree->meta, askReality(aws, Depth::Everything), runId(started));
     if (!report)
         return {1, {}, {u"state: "_s + report.error().message}};
-    AwsView aws(*tree, *environment);
     addAccountDrift(*report, aws); // a run has its own check of that
     if (!report->rootsWithoutValues.isEmpty() && !report->hasNoAnswer)
         report->unavailable.append(tr("the security groups, schedules, policies and other parts, because the last apply did not record them. Run `%1` once.")
@@ -123,10 +125,16 @@ CommandAnswer stateQuery(const StateRequest &request, const QProcessEnvironment 
     answer.out = operations::DriftText::whole(*report, !process::hints().isForStudio);
     if (lasting)
         answer.err.clear();
-    const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
-    answer.err += scripts.problems + pending::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
-    if (json)
-        *json = QJsonDocument::fromJson(forStorage(*report).encode()).object();
+    if (request.writesReport) {
+        const LaunchScripts scripts = readLaunchScripts(*tree->configuration, tree->meta, *environment);
+        answer.err += scripts.problems + pending::pendingChanges(*tree->configuration, tree->meta, {.launchScripts = scripts.byId}).insideNotes();
+    }
+    if (json) {
+        const QString text = QString::fromUtf8(forStorage(*report).encode());
+        *json = QJsonDocument::fromJson((tree->configuration->opened ? tree->configuration->opened->conceal(text) : text).toUtf8()).object();
+        if (!report->rootsWithoutValues.isEmpty())
+            json->insert("needs_apply"_L1, true);
+    }
     if (report->hasNoAnswer)
         answer.err.append(tr("Nothing could be checked. Sign in or fix the cause above, and check again."));
     answer.exit = report->isHard() || report->hasNoAnswer || (request.strict && (report->isStrictlyWrong() || !lasting)) ? 1 : 0;

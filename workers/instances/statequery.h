@@ -24,6 +24,7 @@ struct StateRequest {
     TreeOptions tree;
     bool strict = false;
     operations::Import import;
+    bool writesReport = true; ///< of a query
 };
 /// `state query`: prints the report; exit 1 on hard drift, and with `strict` on any, on what could not be asked and on a
 /// session that ends before a run would.

@@ -83,7 +83,7 @@ public:
         const Depth depth = !m_detail.isWhole  ? Depth::Listings
                             : m_detail.isQuick ? Depth::Storages
                                                : Depth::Parts;
-        const operations::Reality reality = askReality(aws, depth);
+        const operations::Reality reality = askReality(aws, depth, !m_detail.isQuick);
         InstanceFinder finder(u"status"_s, m_project, SessionUse::None);
         for (const QString &name : names.isEmpty() ? declaredAndDeployed(m_tree) : names)
             addInstance(name, finder.find(name));
@@ -101,6 +101,8 @@ public:
             addPending(names.isEmpty());
         if (m_detail.isWhole)
             addTheRest(reality);
+        else if (names.isEmpty() && !m_detail.isQuick)
+            addBackups(reality);
         addDrift(reality, depth, names.isEmpty());
         m_report.problems.removeDuplicates();
         concealSecrets();
@@ -162,6 +164,15 @@ private:
             m_report.inAws[item].insert({{u"root_volume_size"_s, deployed::textAt(volume, u"size")},
                                          {u"root_volume_type"_s, deployed::textAt(volume, u"volumeType")}});
         }
+    }
+
+    // A member may not read these, so a failure only leaves them unchecked.
+    void addBackups(const operations::Reality &reality)
+    {
+        operations::DeploymentStatus storages;
+        addStorageStatus(storages, m_project.aws(), reality);
+        if (storages.problems.isEmpty())
+            m_report.storages = storages.storages;
     }
 
     void addTheRest(const operations::Reality &reality)

@@ -38,7 +38,7 @@ Result<void> addSnapshotRows(QMap<QString, StorageStatus> &rows, const QStringLi
             if (volumes.contains(storage))
                 rows[storage].snapshots.append(
                     {snapshot.id, QDateTime::fromString(snapshot.settings.value(u"started"_s), Qt::ISODate),
-                     snapshot.state == "completed"_L1});
+                     snapshot.state == "completed"_L1, snapshot.tags.value(u"Name"_s)});
         }
     });
 }

@@ -89,6 +89,18 @@ void WindowState::setFoundSeen(const QString &root, const QString &mark)
     m_settings.setValue(foundKey(root), mark);
 }
 
+bool WindowState::isMadeForCloud(const QString &root) const
+{
+    return m_settings.value(u"madeForCloud"_s).toStringList().contains(root);
+}
+
+void WindowState::setMadeForCloud(const QString &root, bool isMade)
+{
+    QStringList roots = m_settings.value(u"madeForCloud"_s).toStringList();
+    roots.removeAll(root);
+    m_settings.setValue(u"madeForCloud"_s, isMade ? roots << root : roots);
+}
+
 QStringList WindowState::paletteRecent() const
 {
     return m_settings.value(u"palette"_s).toStringList();

@@ -27,6 +27,9 @@ public:
     /// What the user has read and closed of what was found for a tree (desk::missingMark).
     QString foundSeen(const QString &root) const;
     void setFoundSeen(const QString &root, const QString &mark);
+    /// Whether the wizard created the project for an AWS profile.
+    bool isMadeForCloud(const QString &root) const;
+    void setMadeForCloud(const QString &root, bool isMade);
     QStringList paletteRecent() const;
     void setPaletteRecent(const QStringList &ids);
     /// The settings last used for each Terraform folder, by path.

@@ -104,12 +104,14 @@ StageResult checkReadiness(const Checkout &checkout, Shortfalls &shortfalls, Obs
         seen.lacksStateBucket |=
             std::ranges::contains(account.repairs, ShortfallKind::StateBucket, &live::Shortfall::kind);
 
-        const QString unchecked = tr("Not checked: %1").arg(readiness.unchecked.join(u"; "_s));
+        const QString unchecked = readiness.uncheckedSentence();
         if (!readiness.unchecked.isEmpty() && readiness.areOnlyLimitsUnchecked)
             checkout.session.note(Notice::LimitsUnchecked, unchecked);
         else if (!readiness.unchecked.isEmpty())
             checkout.session.note(Notice::AccountUnchecked, unchecked,
                                   {.advice = {readiness.unchecked.join(u'\n')}});
+        if (!readiness.causes.isEmpty())
+            checkout.session.console.detail(checkout.session.conceal(readiness.causesSentence()));
     }
     return shortfalls.stopEveryPlan() ? shortfalls.blockIfAny() : StageResult::Done;
 }

@@ -9,6 +9,7 @@
 #include "core/aws/instanceroot.h"
 #include "core/aws/projecttag.h"
 #include "core/aws/publishedprogram.h"
+#include "core/aws/scheduleactions.h"
 #include "core/aws/serviceroles.h"
 #include "core/aws/storageroot.h"
 #include "core/aws/unfinishedwork.h"
@@ -239,14 +240,17 @@ private:
         std::vector<Lookup> lookups;
         for (const auto &[name, id] : ids.asKeyValueRange()) {
             const model::Instance *instance = m_checkout.emitted().instance(name);
-            const model::Schedule declared =
-                instance ? instance->schedule.value_or(model::Schedule()) : model::Schedule();
+            QStringList actions = instance && instance->schedule
+                                      ? aws::scheduleActions(*instance->schedule).keys()
+                                      : QStringList();
             const bool mayOrphan =
                 m_isThorough || !instance || m_checkout.meta().pins.pendingReplacements.contains(name);
-            for (const auto &[action, time] :
-                 {std::pair{u"start"_s, declared.start}, {u"stop"_s, declared.stop}}) {
+            if (mayOrphan)
+                actions << u"start"_s << u"stop"_s;
+            actions.removeDuplicates();
+            for (const QString &action : std::as_const(actions)) {
                 const QString part = uR"(aws_scheduler_schedule.this["%1"])"_s.arg(action);
-                if ((mayOrphan || !time.isEmpty()) && !isRecordedPart(name, id, part))
+                if (!isRecordedPart(name, id, part))
                     lookups.push_back({name, action, part});
             }
         }

@@ -4,6 +4,7 @@
 
 #include "core/aws/accountsettings.h"
 #include "core/aws/addresses.h"
+#include "core/lifecycle/sharedrecords.h"
 #include "core/meta/resources.h"
 #include "core/pending/changetext.h"
 #include "core/pending/forecaster.h"
@@ -12,6 +13,7 @@
 #include "workers/instances/instanceupdater.h"
 #include "workers/instances/snapshots.h"
 #include "workers/pipeline/reviewfile.h"
+#include "workers/pipeline/rootvolumetypes.h"
 #include "workers/process/aside.h"
 
 using namespace Qt::StringLiterals;
@@ -78,27 +80,34 @@ QList<events::PendingItem> driftForecast(const Checkout &checkout, const Observa
             item.changedInAws.append(checkout.session.conceal(key));
     }
     return pending::forecastOf(pending, checkout.emitted(), actual, decisions.forecast.roots,
-                               cloud::cachedPrices())
+                               cloud::cachedPrices(), rootVolumeTypes(checkout.tree(), pending))
         .items;
 }
 
 // Only instances that wait for their storages are planned after the approval.
-QList<events::PendingItem> portForecast(const Decisions &decisions)
+void addPortForecast(QList<events::PendingItem> &drifted, const Decisions &decisions,
+                     const meta::MetaState &meta)
 {
-    QList<events::PendingItem> items;
-    if (!decisions.drift || !std::ranges::contains(decisions.forecast.changes.items, aws::storagesKind,
-                                                   &events::PendingItem::kind))
-        return items;
-    for (const QString &root : decisions.forecast.roots) {
-        events::PendingItem shared{root, {}, root};
-        QStringList ports = decisions.drift->valuesInAws.value({{}, root}).openedPorts;
+    const QList<events::PendingItem> &listed = decisions.forecast.changes.items;
+    if (!decisions.drift || !std::ranges::contains(listed, aws::storagesKind, &events::PendingItem::kind))
+        return;
+    for (const auto &[item, values] : decisions.drift->valuesInAws.asKeyValueRange()) {
+        const QString root = item.kind.isEmpty() ? item.name : lifecycle::recordedRoot(meta, item);
+        if (values.openedPorts.isEmpty() || item.kind == aws::storagesKind ||
+            !decisions.forecast.roots.contains(root))
+            continue;
+        // An entry here replaces the listed one.
+        auto entry = std::ranges::find(drifted, item, &events::PendingItem::ref);
+        if (entry == drifted.end()) {
+            const auto own = std::ranges::find(listed, item, &events::PendingItem::ref);
+            entry = drifted.insert(
+                drifted.cend(), own == listed.end() ? events::PendingItem{root, item.kind, item.name} : *own);
+        }
+        QStringList ports = entry->isDeleted() ? QStringList() : values.openedPorts;
         ports.removeDuplicates();
         for (const QString &port : std::as_const(ports))
-            shared.settings.append({events::openedPortKey, port, unsetValue});
-        if (!shared.settings.isEmpty())
-            items.append(shared);
+            entry->settings.append({events::openedPortKey, port, unsetValue});
     }
-    return items;
 }
 
 // If that fails, the row has only the snapshot's ID, and a step before the approval checks that it exists.
@@ -128,13 +137,15 @@ void sendForecast(const Checkout &checkout, const Observation &seen, Decisions &
             launching.append(root.name);
     }
     pending.items += pending::ephemeralLaunches(checkout.emitted(), checkout.meta(), launching);
-    decisions.forecast.changes = pending::forecastOf(pending, checkout.emitted(), checkout.meta(),
-                                                     decisions.forecast.roots, cloud::cachedPrices());
+    decisions.forecast.changes =
+        pending::forecastOf(pending, checkout.emitted(), checkout.meta(), decisions.forecast.roots,
+                            cloud::cachedPrices(), rootVolumeTypes(checkout.tree(), pending));
     decisions.forecast.changes.items += decisions.forecast.accounts;
     for (const QString &root : std::as_const(decisions.forecast.roots))
         decisions.forecast.digests.insert(root,
                                           forecastDigest(checkout.tree(), decisions.forecast.changes, root));
-    decisions.forecast.changes.drift = driftForecast(checkout, seen, decisions) + portForecast(decisions);
+    decisions.forecast.changes.drift = driftForecast(checkout, seen, decisions);
+    addPortForecast(decisions.forecast.changes.drift, decisions, checkout.meta());
     for (QList<events::PendingItem> *items :
          {&decisions.forecast.changes.items, &decisions.forecast.changes.drift}) {
         for (events::PendingItem &item : *items) {

@@ -134,9 +134,10 @@ live::Readiness readinessOf(const Checkout &checkout, const model::AwsRuntime &r
         const live::Readiness unfinished = comparison.unfinishedParts();
         readiness.shortfalls += unfinished.shortfalls;
         readiness.unchecked += unfinished.unchecked;
+        readiness.causes += unfinished.causes;
         readiness.areOnlyLimitsUnchecked &= unfinished.unchecked.isEmpty();
         if (!subnet)
-            readiness.unchecked.append(subnet.error().message);
+            readiness.addUnchecked(tr("the subnet"), subnet.error().message);
         return readiness;
     });
 }

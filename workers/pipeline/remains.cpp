@@ -93,6 +93,7 @@ Remains findRemains(AwsView &view, bool withRoles)
             if (!remains.estimate.find({{}, resource.id})) {
                 remains.estimate.append(costOf(resource, prices.tableFor(runtime->region)));
                 remains.resources.append(resource);
+                remains.runtimes.append(runtime);
             }
             if (resource.id.startsWith("snap-"_L1))
                 remains.notes.append(tr("Snapshots do not expire; `%1` deletes one. Their cost is an upper "
@@ -112,32 +113,44 @@ Remains findRemains(AwsView &view, bool withRoles)
     return remains;
 }
 
-void addBilledResources(AwsView &view, operations::DeploymentStatus &status)
+QList<qsizetype> billedBesides(const Remains &remains, const LoadedTree &tree,
+                               const operations::DeploymentStatus &status)
 {
-    const LoadedTree *tree = &view.tree();
-    const auto conceal = [&opened = tree->configuration->opened](const QString &text) {
-        return opened ? opened->conceal(text) : text;
-    };
     QSet<QString> listed;
-    for (const operations::InstanceStatus &instance : std::as_const(status.instances))
+    for (const operations::InstanceStatus &instance : status.instances)
         listed << instance.id;
-    for (const operations::StorageStatus &storage : std::as_const(status.storages))
+    for (const operations::StorageStatus &storage : status.storages)
         listed << storage.id << storage.address;
-    for (const model::ItemRef &item : lifecycle::deployedItems(tree->meta))
-        listed << meta::Resources(tree->meta).find(item.kind, item.name).parts.value(aws::sshAddressPart);
+    for (const model::ItemRef &item : lifecycle::deployedItems(tree.meta))
+        listed << meta::Resources(tree.meta).find(item.kind, item.name).parts.value(aws::sshAddressPart);
 
-    const Remains remains = findRemains(view, false); // roles are free, and each takes two requests
-    QList<operations::BilledResource> &billed = status.billed.emplace();
+    const auto &opened = tree.configuration->opened;
+    QList<qsizetype> positions;
     for (qsizetype i = 0; i < remains.resources.size(); ++i) {
         const cloud::Leftover &resource = remains.resources[i];
-        const cost::ItemCost &cost = remains.estimate.items[i];
         // A root volume counts with its instance.
-        const bool isRootVolume = resource.isAttached && !tree->meta.storageState.contains(resource.name);
-        if (!resource.kind.isEmpty() && !isRootVolume && !listed.contains(conceal(resource.id)))
-            billed.append({conceal(resource.id), resource.kind, conceal(resource.name), resource.storage,
-                           resource.created,
-                           cost.hasUnknown || cost.hasUsage ? std::nullopt : std::optional(cost.monthly),
-                           resource.instance});
+        const bool isRootVolume = resource.isAttached && !tree.meta.storageState.contains(resource.name);
+        if (!resource.kind.isEmpty() && !isRootVolume && !listed.contains(resource.id) &&
+            !(opened && listed.contains(opened->conceal(resource.id))))
+            positions.append(i);
+    }
+    return positions;
+}
+
+void addBilledResources(AwsView &view, operations::DeploymentStatus &status)
+{
+    const auto conceal = [&opened = view.tree().configuration->opened](const QString &text) {
+        return opened ? opened->conceal(text) : text;
+    };
+    const Remains remains = findRemains(view, false); // roles are free, and each takes two requests
+    QList<operations::BilledResource> &billed = status.billed.emplace();
+    for (const qsizetype i : billedBesides(remains, view.tree(), status)) {
+        const cloud::Leftover &resource = remains.resources[i];
+        const cost::ItemCost &cost = remains.estimate.items[i];
+        billed.append({conceal(resource.id), resource.kind, conceal(resource.name), resource.storage,
+                       resource.created,
+                       cost.hasUnknown || cost.hasUsage ? std::nullopt : std::optional(cost.monthly),
+                       resource.instance});
     }
     for (const QString &problem : remains.problems)
         status.warnings.append(tr("It is unknown whether more is billed: %1").arg(conceal(problem)));

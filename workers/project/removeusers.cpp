@@ -77,8 +77,8 @@ std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QS
                                                 const people::UserList &list)
 {
     const config::Configuration &project = *tree.configuration;
-    if (!list.problems.isEmpty())
-        return std::unexpected(nobodyRemoved(1, list.problems));
+    if (!list.problems().isEmpty())
+        return std::unexpected(nobodyRemoved(1, list.problems()));
     if (list.users.isEmpty())
         return std::unexpected(nobodyRemoved(1, {RemoveText::tr("The list has no people.")}));
     const Target other = tree.target == Target::Cloud ? Target::Sandbox : Target::Cloud;
@@ -108,7 +108,7 @@ std::expected<Leavers, CommandAnswer> leaversOf(const LoadedTree &tree, const QS
     gone.removeDuplicates();
     const QStringList spared = UserRemoval::administratorsAmong(project, listed);
     listed.removeIf([&](const QString &name) { return spared.contains(name); });
-    Leavers leavers{named + listed};
+    Leavers leavers{named + listed, list.skipped()};
     if (!gone.isEmpty())
         leavers.notes.append(RemoveText::tr("These people were removed earlier, and are skipped: %1.")
                                  .arg(gone.join(u", "_s)));

@@ -3,13 +3,38 @@
 #include "app/cli/command.h"
 #include "app/cli/commands/answers.h"
 #include "app/cli/console.h"
+#include "app/cli/table.h"
 #include "workers/project/addusers.h"
 #include "workers/project/keysources.h"
+
+#include <QJsonArray>
 
 using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 namespace {
+
+QStringList importTable(const people::UserImport &import)
+{
+    QList<QStringList> rows{{u"ROW"_s, u"LOGIN"_s, u"RESULT"_s, u"DETAILS"_s}};
+    for (const people::RowResult &row : import.rows)
+        rows.append(
+            {QString::number(row.row), row.name, people::RowResult::label(row.status), row.details()});
+    return tableLines(rows) << import.summary();
+}
+
+QJsonObject importJson(const people::UserImport &import)
+{
+    QJsonArray rows;
+    for (const people::RowResult &row : import.rows)
+        rows.append(QJsonObject{{u"row"_s, row.row},
+                                {u"name"_s, row.name},
+                                {u"result"_s, people::RowResult::word(row.status)},
+                                {u"reason"_s, row.remarks.join(u' ')},
+                                {u"keys"_s, QJsonArray::fromStringList(row.keys)}});
+    return {{u"rows"_s, rows},
+            {u"absent"_s, QJsonArray::fromStringList(import.namesWith(people::RowResult::Status::Absent))}};
+}
 
 class AddCommand : public Command
 {
@@ -25,7 +50,7 @@ public:
                   {Globals::Project | Globals::Json},
                   Deployed::Records}},
                 "add user NAME --github ACCOUNT\nadd user NAME --ssh-key id_ed25519.pub --admin\nadd user "
-                "--from class.csv"};
+                "--from class.csv --skip-bad-rows"};
     }
 
     void declare(OptionSet &options) override
@@ -47,6 +72,12 @@ public:
                   "ROLE=COLUMN takes the login, key, github, gitlab, admin, first-name or last-name from the "
                   "column with this title or number, or from none")
             .needs("--from");
+        options
+            .flag("--skip-bad-rows", m_skipsBadRows,
+                  "Add the good rows of a list that has bad ones, and then exit with code 4")
+            .needs("--from");
+        options.text("--until", m_until,
+                     "The last day on which the user, or everyone on the list, can log in (YYYY-MM-DD)");
         options.list("--restore-access", m_restored,
                      "Add this person although a user of that name was removed; they get that user's files");
         options
@@ -59,6 +90,10 @@ public:
     {
         if (const auto choices = people::ListColumns::parseChoices(m_columns); !choices)
             return u"--column: "_s + choices.error().message;
+        if (const Result<QDate> day = lastDay(); !day)
+            return u"--until: "_s + day.error().message;
+        if (!m_until.isNull() && m_until.trimmed().isEmpty())
+            return tr("--until needs a date.");
         return (m_user.name + m_github + m_gitlab + m_listFile).isEmpty()
                    ? tr("add user: Give a login name, or a list with --from FILE.")
                    : QString();
@@ -70,11 +105,18 @@ public:
         if (!list)
             return tell(global, runs::refusal(list.error()));
         list->restored = m_restored;
-        return tell(global,
-                    runs::addUsers(deployedWithWarnings(global).options, {*list, m_group, global.dryRun}));
+        list->setLastDay(*lastDay());
+        auto [answer, import, isAccepted] = runs::addUsers(deployedWithWarnings(global).options,
+                                                           {*list, m_group, global.dryRun, m_skipsBadRows});
+        if (isAccepted)
+            answer.out = (m_listFile.isEmpty() ? import.notes : importTable(import)) + answer.out;
+        answer.out = list->notes + answer.out;
+        return tell(global, answer, m_listFile.isEmpty() ? QJsonObject() : importJson(import));
     }
 
 private:
+    Result<QDate> lastDay() const { return people::readLastDay(m_until, QDateTime::currentDateTimeUtc()); }
+
     Result<people::UserList> readList() const
     {
         return runs::readListFile(m_listFile).transform([&](const QString &text) {
@@ -113,6 +155,8 @@ private:
     QStringList m_columns;
     QStringList m_restored;
     QString m_group;
+    QString m_until;
+    bool m_skipsBadRows = false;
 };
 
 const RegisterCommand<AddCommand> registerAdd;

@@ -12,9 +12,10 @@ using namespace Qt::StringLiterals;
 
 namespace csis::cli {
 
-int tell(const GlobalOptions &global, const runs::CommandAnswer &answer)
+int tell(const GlobalOptions &global, const runs::CommandAnswer &answer, QJsonObject document)
 {
-    QJsonObject document{{u"exit"_s, answer.exit}, {u"text"_s, (answer.out + answer.err).join(u'\n')}};
+    document.insert(u"exit"_s, answer.exit);
+    document.insert(u"text"_s, (answer.out + answer.err).join(u'\n'));
     if (!answer.advice.isEmpty())
         document.insert(u"advice"_s, events::toJson(answer.advice));
     if (!answer.option.isEmpty())

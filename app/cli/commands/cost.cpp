@@ -7,15 +7,17 @@
 #include "core/cost/costtext.h"
 #include "core/lifecycle/removals.h"
 #include "core/operations/drifttext.h"
+#include "core/overview/ledgertext.h"
 #include "core/overview/savings.h"
 #include "workers/cloud/pricelist.h"
 #include "workers/files/system.h"
 #include "workers/instances/statusquery.h"
-#include "workers/instances/usagequery.h"
+#include "workers/pipeline/monthcost.h"
 #include "workers/process/hints.h"
 #include "workers/project/spending.h"
 
 #include <QJsonArray>
+#include <QStringDecoder>
 
 #include <cmath>
 
@@ -85,17 +87,36 @@ QStringList estimateLines(const cost::Estimate &estimate)
     return lines + QStringList{QString(), headings.last()} + estimate.sources;
 }
 
+QStringList ledgerLines(const overview::Ledger &ledger)
+{
+    using overview::LedgerText;
+    QList<QStringList> rows{{LedgerText::month(ledger.month).toUpper(), {}, u"COST"_s, u"FORECAST"_s}};
+    for (const overview::LedgerLine &line : ledger.lines) {
+        rows.append({LedgerText::title(line), LedgerText::detail(line), LedgerText::amount(line.usage.cost),
+                     LedgerText::amount(line.forecast)});
+        for (const auto &[charge, dollars] : LedgerText::charges(line))
+            rows.append({u"- "_s + charge, {}, LedgerText::amount(dollars), {}});
+    }
+    if (ledger.isEarlierMonth)
+        std::ranges::for_each(rows, &QStringList::removeLast);
+    QList<QStringList> figures;
+    for (const LedgerText::Figure &figure : LedgerText::figures(ledger))
+        figures.append({figure.label, figure.amount, figure.note});
+    return tableLines(rows) << QString() << tableLines(figures) << LedgerText::basis(ledger);
+}
+
 /// What EC2 and CloudWatch report about the deployed items.
 struct Measurement
 {
     operations::DeploymentStatus status;
     overview::UsageReport usage;
+    Result<cloud::BudgetReport> budget;
 
     cost::Reported reported() const
     {
         cost::Reported all{status.inAws};
         for (const auto &[item, one] : usage.items.asKeyValueRange()) {
-            if (!one.measured.isEmpty())
+            if (!one.measured.isEmpty() && !usage.isEarlierMonth)
                 all.measured.insert(item, one.measured);
         }
         return all;
@@ -113,6 +134,9 @@ struct Measurement
         QStringList all = status.problems + status.warnings;
         if (!usage.problem.isEmpty() && !usage.isDenied)
             all.append(tr("Cannot read the usage from CloudWatch: %1").arg(usage.problem));
+        if (!usage.othersProblem.isEmpty())
+            all.append(tr("It is unknown whether more is billed: %1").arg(usage.othersProblem));
+        all.removeDuplicates();
         return all;
     }
 };
@@ -127,7 +151,7 @@ public:
                 CommandGroup::Main,
                 DryRun::readOnly(),
                 {Globals::Project | Globals::Json},
-                "cost\ncost --so-far\ncost --refresh --json",
+                "cost\ncost --so-far\ncost --month 2026-12 --csv\ncost --refresh --json",
                 Deployed::Status};
     }
 
@@ -135,12 +159,16 @@ public:
     {
         options.flag("--refresh", m_refresh, "Fetch the prices from AWS even if the cached ones are recent");
         options.flag("--so-far", m_soFar,
-                     "Also show this month's running hours and cost so far, and what could be saved");
+                     "Also show this month's cost so far, its forecast, and what could be saved");
+        options.flag("--declared", m_declared, "Price the configuration without asking AWS what is deployed")
+            .excludes("--so-far");
+        options.text("--month", m_month, "Show only the cost of this month, given as YYYY-MM")
+            .excludes("--declared");
+        options.flag("--csv", m_csv, "Print only the month's cost by day and item, as CSV")
+            .excludes("--declared");
         options.list("--instance", m_instances, "Show those only for this instance")
             .takesName({u"instances"_s})
             .needs("--so-far");
-        options.flag("--declared", m_declared, "Price the configuration without asking AWS what is deployed")
-            .excludes("--so-far");
     }
 
     int execute(const GlobalOptions &global) override
@@ -150,6 +178,8 @@ public:
         if (isSandbox && m_refresh)
             return tell(global, runs::refusal(tr("cost: the sandbox has no Price List. Use --refresh with "
                                                  "--target cloud.")));
+        if (const QString problem = optionsProblem(global); !problem.isEmpty())
+            return tell(global, runs::refusal(problem));
         const Result<runs::LoadedTree> tree = runs::loadTree(options, files::SystemClock().now());
         if (const auto failed = runs::loadFailure(tree))
             return tell(global, *failed);
@@ -161,18 +191,21 @@ public:
         const runs::DeployedProject *project = m_declared ? nullptr : &deployedWithWarnings(global);
         if (const auto failed = project ? rejection(*project) : std::nullopt)
             return tell(global, *failed);
-        const Measurement measured = project ? measure(*project, update.prices) : Measurement();
+        const Measurement measured = measure(*tree, project, update.prices);
         cost::Estimate estimate =
             cost::estimate(*tree->configuration, project ? project->tree().meta : tree->meta, update.prices,
                            measured.reported());
         estimate.hasUnknown |= measured.isIncomplete();
         const int code = m_refresh && !update.problems.isEmpty() ? 1 : 0;
-        const Result<cloud::BudgetReport> budget = runs::readSpending(*tree);
+        const Result<cloud::BudgetReport> &budget = measured.budget;
         const auto [limit, spent] = budget.value_or(cloud::BudgetReport());
         const std::optional<overview::Summary> summary =
-            m_soFar ? std::optional(summaryOf(*project, measured.status, measured.usage)) : std::nullopt;
-        const QList<overview::Attention> advice =
-            summary ? overview::findSavings(summary->facts, summary->rows) : QList<overview::Attention>();
+            readsMonth() ? std::optional(summaryOf(*project, measured.status, measured.usage)) : std::nullopt;
+        const overview::Ledger ledger =
+            summary ? overview::ledgerOf(summary->facts, summary->rows) : overview::Ledger();
+        const QList<overview::Attention> advice = summary && !ledger.isEarlierMonth
+                                                      ? overview::findSavings(summary->facts, summary->rows)
+                                                      : QList<overview::Attention>();
         if (global.json) {
             QJsonObject json = estimateJson(estimate);
             json.insert("exit"_L1, code);
@@ -182,6 +215,7 @@ public:
             json.insert("account_budget"_L1, budget ? limit : QJsonValue());
             if (summary) {
                 json.insert("so_far"_L1, summary->facts.usage.toJson());
+                json.insert("month"_L1, ledger.toJson());
                 json.insert("savings"_L1, attentionJson(advice));
             }
             printJson(json);
@@ -192,6 +226,17 @@ public:
             messages.append(m_refresh ? problem : tr("warning: %1").arg(problem));
         for (const QString &problem : measured.problems())
             messages.append(tr("warning: %1").arg(problem));
+        const QString denial = tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
+                                   .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
+        if (m_csv || !m_month.isNull()) {
+            if (measured.usage.isDenied)
+                messages.append(tr("warning: %1").arg(denial));
+            if (m_csv)
+                print(QStringDecoder(QStringDecoder::Utf8,
+                                     QStringDecoder::Flag::ConvertInitialBom)(ledger.toCsv()));
+            return tell(global,
+                        {code, m_csv ? QStringList() : ledgerLines(ledger) + estimate.sources, messages});
+        }
         if (estimate.isOverBudget())
             messages.append(tr("warning: %1").arg(CostText::budgetWarning(estimate)));
         QStringList lines = estimateLines(estimate)
@@ -199,11 +244,9 @@ public:
                                    (budget ? QString() : QString(u' ' + budget.error().message));
         lines << operations::DriftText::inStatus(measured.status);
         if (measured.usage.isDenied)
-            lines << tr("You may not read CloudWatch. `%1` prints the permission to ask for.")
-                         .arg(process::hints().command({u"iam-policy"_s, u"--metrics"_s}));
+            lines << denial;
         if (summary)
-            lines << QString() << usageLines(summary->facts.usage)
-                  << attentionLines(tr("Possible savings:"), advice);
+            lines << QString() << ledgerLines(ledger) << attentionLines(tr("Possible savings:"), advice);
         else if (!lifecycle::deployedItems(tree->meta).isEmpty())
             lines << tr("To see what this project has cost this month, add --so-far.");
         return tell(global, {code, lines, messages});
@@ -220,17 +263,40 @@ private:
         return failed;
     }
 
-    Measurement measure(const runs::DeployedProject &project, const cost::PriceBook &prices) const
+    bool readsMonth() const { return m_soFar || m_csv || !m_month.isNull(); }
+    QDate month() const { return QDate::fromString(m_month, u"yyyy-MM"); }
+
+    QString optionsProblem(const GlobalOptions &global) const
     {
-        if (!m_soFar && lifecycle::deployedItems(project.tree().meta).isEmpty())
+        const QDateTime now = QDateTime::currentDateTimeUtc();
+        const QDate oldest = overview::BillingMonth::oldest(now);
+        if (m_csv && global.json)
+            return tr("cost: --csv and --json cannot be combined.");
+        if (m_month.isNull() || (month() >= oldest && month() <= now.date()))
             return {};
+        return tr("cost: --month must be from %1 to %2, because CloudWatch keeps its metrics for 15 months.")
+            .arg(oldest.toString(u"yyyy-MM"), now.toString(u"yyyy-MM"));
+    }
+
+    Measurement measure(const runs::LoadedTree &tree, const runs::DeployedProject *project,
+                        const cost::PriceBook &prices) const
+    {
+        if (!project || (!readsMonth() && lifecycle::deployedItems(project->tree().meta).isEmpty()))
+            return {{}, {}, runs::readSpending(tree)};
         const operations::DeploymentStatus status =
-            runs::queryStatus(project, m_instances, {.isQuick = true});
-        return {status, runs::queryUsage(project, status, prices, m_instances)};
+            runs::queryStatus(*project, m_instances, {.isQuick = true});
+        if (!readsMonth())
+            return {status, runs::queryUsage(*project, status, prices, {}), runs::readSpending(tree)};
+        const bool isEarlier = month() < overview::startOfMonth(QDateTime::currentDateTimeUtc()).date();
+        const runs::MonthCost found =
+            runs::readMonthCost(*project, status, prices, {m_instances, isEarlier ? month() : QDate()});
+        return {status, found.usage, found.budget};
     }
 
     QStringList m_instances;
+    QString m_month;
     bool m_soFar = false;
+    bool m_csv = false;
     bool m_refresh = false;
     bool m_declared = false;
 };

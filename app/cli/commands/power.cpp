@@ -40,10 +40,10 @@ public:
             if (std::exchange(shown, line) != line)
                 complain(line);
         };
-        const auto approves = [this](const QString &question) { return m_yes || confirm(question); };
+        const auto approves = [](const QString &question) { return confirm(question); };
         return tell(global,
-                    runs::changePower(deployedWithWarnings(global),
-                                      {m_action, m_instances, global.dryRun, approves, progress, wait}));
+                    runs::changePower(deployedWithWarnings(global), {m_action, m_instances, global.dryRun,
+                                                                     approves, progress, wait, m_yes}));
     }
 
 private:

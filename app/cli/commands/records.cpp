@@ -180,6 +180,7 @@ public:
     void declare(OptionSet &options) override
     {
         options.flag("--strict", m_request.strict, "Exit with code 1 on drift, a failed request, or a session that expires soon").onlyFor({"query"});
+        options.flag("--report,!--no-report", m_request.writesReport, "Write generated/state-report.json (default)").onlyFor({"query"});
         options.flag("--images,!--no-images", m_request.import.images, "Include images (default)").onlyFor({"import"});
         options.flag("--storages,!--no-storages", m_request.import.storages, "Include storages (default)").onlyFor({"import"});
         options.text("--storage", m_storage, "Import only this declared storage").takesName({u"storages"_s}).onlyFor({"import"});

@@ -4,6 +4,7 @@
 #include "app/cli/console.h"
 #include "app/cli/overviewoutput.h"
 #include "app/cli/table.h"
+#include "core/model/timetable.h"
 #include "core/operations/drifttext.h"
 #include "core/overview/overviewtext.h"
 #include "core/pending/changetext.h"
@@ -84,17 +85,10 @@ QStringList changeLines(const events::Remaining &changes)
                : QStringList{QString(), pending::ChangeText::conclusion(changes, {}).join(u"\n  "_s)};
 }
 
-QStringList unrecordedLines(const QList<operations::UnrecordedResource> &resources)
+// For the whole project, these are among what needs attention.
+QStringList exceptionLines(const operations::DeploymentStatus &status, bool hasDrift)
 {
-    QStringList lines;
-    for (const operations::UnrecordedResource &one : resources)
-        lines << QString() << one.text;
-    return lines;
-}
-
-QStringList exceptionLines(const operations::DeploymentStatus &status)
-{
-    QStringList lines = operations::DriftText::inStatus(status);
+    QStringList lines = hasDrift ? operations::DriftText::inStatus(status) : QStringList();
     if (status.isShutDown)
         lines << tr("This project was shut down with `destroy`. To create its resources again, run `%1`.")
                      .arg(process::hints().command({u"apply"_s, u"--redeploy"_s}));
@@ -112,18 +106,31 @@ QStringList elsewhereLines(const QStringList &changes)
     return lines;
 }
 
-// The other entries repeat a line of the status.
-QStringList overviewLines(const overview::Summary &summary)
+QStringList overviewLines(const overview::Summary &summary, bool isStrict)
 {
-    static const QStringList printed{u"apply.failed"_s,   u"apply.unfinished"_s, u"disk.full"_s,
-                                     u"backup.missed"_s,  u"user.keyless"_s,     u"saving.snapshots"_s,
-                                     u"updates.off"_s,    u"memory.exhausted"_s, u"apply.stopped"_s,
-                                     u"apply.ephemeral"_s};
-    QList<overview::Attention> entries = summary.attention;
-    entries.removeIf([](const overview::Attention &one) { return !printed.contains(one.id); });
-    return (summary.rows.isEmpty() ? QStringList()
-                                   : QStringList{QString(), overview::OverviewText::totals(summary)}) +
-           attentionLines(tr("Needs attention:"), entries) + switchLines(summary.switchSteps);
+    QList<overview::Attention> entries;
+    for (const overview::Attention &line : summary.lines) {
+        // A shared line is of use only if one command resolves all of it.
+        if (line.buttons.value(0).fix != overview::Attention::Fix::ShowItem)
+            entries.append(line);
+        else
+            std::ranges::copy_if(
+                summary.attention, std::back_inserter(entries),
+                [&](const overview::Attention &one) { return one.id == line.id && one.level == line.level; });
+    }
+    // These have lines of their own, which say more.
+    entries.removeIf([](const overview::Attention &one) {
+        return one.id == "project.shut-down"_L1 || one.id == "status.incomplete"_L1;
+    });
+    QStringList lines = attentionLines(tr("Needs attention:"), entries);
+    if (!summary.rows.isEmpty()) {
+        lines = QStringList{QString(), overview::OverviewText::totals(summary)} + lines;
+        lines << QString() << summary.condition.text();
+        if (!isStrict && !summary.condition.unchecked.isEmpty())
+            lines << tr("To check everything, run `%1`.")
+                         .arg(process::hints().command({u"status"_s, u"--strict"_s}));
+    }
+    return lines + switchLines(summary.switchSteps);
 }
 
 QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, bool isWholeProject)
@@ -140,7 +147,7 @@ QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, boo
             instance.insert("ssh_from"_L1, QJsonArray::fromStringList(row->ssh->ranges));
         }
         if (const QDateTime stop =
-                overview::nextStop(row->schedule.value_or(model::Schedule()), summary.facts.now);
+                model::nextStop(row->schedule.value_or(model::Schedule()), summary.facts.now);
             row->isRunning() && stop.isValid())
             instance.insert("next_stop"_L1, stop.toUTC().toString(Qt::ISODate));
         if (row->isRunning() && row->idleMinutes > 0)
@@ -151,18 +158,19 @@ QJsonObject withOverview(QJsonObject json, const overview::Summary &summary, boo
     if (isWholeProject) {
         json.insert("totals"_L1, summary.totals.toJson());
         json.insert("attention"_L1, attentionJson(summary.attention));
+        json.insert("condition"_L1, summary.condition.toJson());
         if (!summary.switchSteps.isEmpty())
             json.insert("python_switch"_L1, switchJson(summary.switchSteps));
     }
     return json;
 }
 
-QStringList deploymentLines(const overview::Summary &summary)
+QStringList deploymentLines(const overview::Summary &summary, bool isStrict)
 {
     const operations::DeploymentStatus &status = summary.facts.status;
     QStringList lines = instanceTable(summary, true);
-    lines << QString() << storageTable(status.storages) << overviewLines(summary) << exceptionLines(status)
-          << changeLines(status.changes) << unrecordedLines(status.unrecorded) << QString();
+    lines << QString() << storageTable(status.storages) << overviewLines(summary, isStrict)
+          << exceptionLines(status, false) << changeLines(status.changes) << QString();
     if (status.billed) {
         QList<QStringList> rows{{u"ALSO BILLED"_s, u"ID"_s, u"NAME"_s, u"USD/MONTH"_s}};
         for (const operations::BilledResource &one : *status.billed)
@@ -180,9 +188,9 @@ QStringList deploymentLines(const overview::Summary &summary)
 }
 
 int printStatus(const GlobalOptions &global, QJsonObject json, const QStringList &lines,
-                const QStringList &problems)
+                const QStringList &problems, bool needsAttention = false)
 {
-    const int code = problems.isEmpty() ? 0 : 1;
+    const int code = problems.isEmpty() && !needsAttention ? 0 : 1;
     if (!global.json)
         return tell(global, {code, lines, problems});
     json.insert("exit"_L1, code);
@@ -200,7 +208,7 @@ public:
                 CommandGroup::Resources,
                 DryRun::readOnly(),
                 {Globals::Project | Globals::Json},
-                "status\nstatus db --json\nstatus --all\nstatus --logins",
+                "status\nstatus db --json\nstatus --all\nstatus --logins\nstatus --strict",
                 Deployed::Status};
     }
 
@@ -219,24 +227,23 @@ public:
         options.flag(
             "--quick", m_detail.isQuick,
             "Leave out what takes a request each, such as roles, schedules and the reasons of idle stops");
+        options.flag(
+            "--strict", m_isStrict,
+            "Check everything, and exit with code 1 if something needs attention or was not checked");
     }
 
     QString validate(const GlobalOptions &) const override
     {
+        if (m_isStrict && (m_detail.isQuick || !m_names.isEmpty()))
+            return tr("status --strict checks everything, so it takes neither names nor --quick.");
         return m_detail.isWhole && !m_names.isEmpty() ? tr("status --all takes no names.") : QString();
     }
 
     int execute(const GlobalOptions &global) override
     {
         const runs::DeployedProject &project = deployed(global);
-        if (m_detail.isWhole) {
-            operations::DeploymentStatus status = runs::queryStatus(project, {}, m_detail);
-            if (m_billed && project.errors.isEmpty() && !project.failure())
-                runs::addBilledResources(project.aws(), status);
-            const overview::Summary summary = summaryOf(project, status);
-            return printStatus(global, withOverview(toJson(status), summary, true), deploymentLines(summary),
-                               status.problems);
-        }
+        if (m_detail.isWhole || m_isStrict)
+            return printWhole(global, project);
         if (const auto failed = project.failure())
             return tell(global, *failed);
         const runs::LoadedTree *tree = &project.tree();
@@ -245,13 +252,14 @@ public:
         const overview::Summary summary = summaryOf(project, report);
         QJsonObject json = toJson(report);
         json.remove("storages"_L1); // they were not asked for
-        const int code = printStatus(
-            global, withOverview(json, summary, m_names.isEmpty()),
-            instanceTable(summary, false) + (m_names.isEmpty() ? overviewLines(summary) : QStringList()) +
-                exceptionLines(report) + changeLines(report.changes) + unrecordedLines(report.unrecorded) +
-                (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
-                report.warnings,
-            report.problems);
+        const int code =
+            printStatus(global, withOverview(json, summary, m_names.isEmpty()),
+                        instanceTable(summary, false) +
+                            (m_names.isEmpty() ? overviewLines(summary, false) : QStringList()) +
+                            exceptionLines(report, !m_names.isEmpty()) + changeLines(report.changes) +
+                            (project.hasUnseen ? elsewhereLines(report.appliedElsewhere) : QStringList()) +
+                            report.warnings,
+                        report.problems);
         const bool hasLaunched =
             std::ranges::any_of(tree->meta.launchParams, [](const auto &one) { return one.launched; });
         if (global.target == runs::Target::Cloud && !hasLaunched && !runs::launchedInSandbox(*tree).isEmpty())
@@ -261,7 +269,26 @@ public:
     }
 
 private:
+    int printWhole(const GlobalOptions &global, const runs::DeployedProject &project) const
+    {
+        runs::StatusDetail detail = m_detail;
+        // The check for drift asks about each resource, so the status need not.
+        if (m_isStrict)
+            detail = {
+                .isQuick = true, .asksInstances = global.target == runs::Target::Cloud, .isWhole = true};
+        operations::DeploymentStatus status = runs::queryStatus(project, {}, detail);
+        const bool isLoaded = project.errors.isEmpty() && !project.failure();
+        if (m_billed && isLoaded)
+            runs::addBilledResources(project.aws(), status);
+        const overview::Summary summary =
+            m_isStrict && isLoaded ? checkedSummaryOf(project, status) : summaryOf(project, status);
+        return printStatus(global, withOverview(toJson(status), summary, true),
+                           deploymentLines(summary, m_isStrict), status.problems,
+                           m_isStrict && summary.condition.state != overview::Condition::State::Ok);
+    }
+
     QStringList m_names;
+    bool m_isStrict = false;
     bool m_billed = false;
     runs::StatusDetail m_detail;
 };

@@ -169,8 +169,8 @@ def update(declaration: Declaration, user: User) -> None:
     write_keys(KEYS + user.name, "".join(key + "\n" for key in user.keys))
     if user.sudo:
         write(sudo_file(account), user.name + " ALL=(ALL) NOPASSWD:ALL\n", 0o440)
-    if expiry(user.name) != [""]:
-        run("usermod", "-e", "", user.name)
+    if expiry(user.name) != [user.expires if WITH_LIVE else ""]:
+        run("usermod", "-e", user.expires if WITH_LIVE else "", user.name)
     if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, usable_shell(user)):
         run("usermod", "-g", user.group, "-s", usable_shell(user), user.name)
     # EFS has no ACLs, so only the umask lets a group edit each other's files. pam_umask reads it from this field.

@@ -27,6 +27,13 @@ def terminals() -> list[str]:
     return glob.glob("/dev/pts/[0-9]*")
 
 
+def write_to(devices: list[str], text: str) -> None:
+    """Unlike `wall`, this also reaches shells without a login record. A terminal that is paused is skipped."""
+    for path in devices:
+        with suppress(OSError), open(os.open(path, os.O_WRONLY | os.O_NONBLOCK | os.O_NOCTTY), "wb", 0) as device:
+            device.write(f"\r\n{text}\r\n".encode())
+
+
 class Sample:
     """The kernel's counters at one moment."""
 

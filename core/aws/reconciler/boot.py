@@ -10,6 +10,7 @@ from collections.abc import Callable
 from .hold import hold_command
 from .idle import watch_idle
 from .launch import begin_first_boot, save_launch_input
+from .measuring import measure_homes
 from .metadataproxy import serve_metadata
 from .parts import WITH_LIVE
 from .reconcile import converge, describe, reconcile, refresh
@@ -65,6 +66,7 @@ def main(command: str = "", *arguments: str) -> int | None:
     if WITH_LIVE:
         commands["first-boot"] = first_boot
         commands["watch"] = watch_idle
+        commands["measure"] = measure_homes
         commands["metadata"] = serve_metadata
         commands["hold"] = lambda: hold_command(list(arguments))
         commands["updates"] = lambda: ask_for_work() if are_updates_due() else None

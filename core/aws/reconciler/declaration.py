@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads a declaration, which has one entry on each line."""
 
+import datetime
+
+from .parts import WITH_LIVE
 from .system import is_within, resolve
 
 
@@ -14,6 +17,9 @@ class User:
         self.sudo = sudo == "sudo"
         self.keys: list[str] = []
         self.former: list[str] = []
+        if WITH_LIVE:
+            self.until = ""  # the last day, which ends in UTC
+            self.expires = ""  # the day after it, as /etc/shadow counts days
 
 
 class Mount:
@@ -34,6 +40,15 @@ class Declaration:
             self.users[name].keys.append(key)
         for name, former in self.entries("former", 2):
             self.users[name].former.append(former)
+        if WITH_LIVE:
+            # Someone whose last day is over is not among `users`, and so is treated like a removed user.
+            self.everyone = dict(self.users)
+            for name, day in self.entries("until", 2):
+                if name in self.users:
+                    expires = (datetime.date(*map(int, day.split("-"))) - datetime.date(1969, 12, 31)).days
+                    self.users[name].until, self.users[name].expires = day, str(expires)
+                    if datetime.datetime.now(datetime.timezone.utc).date().isoformat() > day:  # noqa: UP017, for Python 3.6
+                        del self.users[name]
         # A parent comes before the mounts inside it.
         self.mounts = sorted((Mount(*words) for words in self.entries("mount", 6)), key=lambda mount: mount.path)
 

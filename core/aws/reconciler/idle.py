@@ -8,14 +8,18 @@ import os
 import time
 from contextlib import suppress
 
-from .activity import Sample, is_being_maintained, is_gpu_busy, machine_load, terminals, work_of_people
+from .activity import Sample, is_being_maintained, is_gpu_busy, machine_load, terminals, work_of_people, write_to
 from .declaration import Declaration
 from .filters import restore_filter
 from .hold import IDLE, held_until, utc
+from .lastday import end_due_logins
+from .logins import remember_logins
+from .measuring import steer_measuring
 from .memory import remember_kills
 from .revocation import revoke_grants
 from .slices import move_strays_for
 from .state import State
+from .stopwarning import StopWarner
 from .system import is_full, run, write
 
 WARNING_MINUTES = 5
@@ -30,13 +34,6 @@ def idle_limit(declaration: Declaration) -> int:
     return max([int(words[0]) for words in declaration.entries("idle")], default=0)
 
 
-def write_to(devices: list[str], text: str) -> None:
-    """Unlike `wall`, this also reaches shells without a login record. A terminal that is paused is skipped."""
-    for path in devices:
-        with suppress(OSError), open(os.open(path, os.O_WRONLY | os.O_NONBLOCK | os.O_NOCTTY), "wb", 0) as device:
-            device.write(f"\r\n{text}\r\n".encode())
-
-
 class IdleWatch:
     """Counts idle minutes from its own start, so a boot or a crash resets the clock."""
 
@@ -46,19 +43,23 @@ class IdleWatch:
         self.idle = 0
         self.quiet = 0  # minutes without certain work
         self.warned = 0  # minutes since the warning, plus one
+        self.checks = 0
+        self.has_people_at_work = False
+        self.is_measuring = False  # the homes, whose load is no work
 
     def observe(self, status: dict[str, object]) -> tuple[str, bool]:
         """What keeps the instance running now, and whether that is work, which resets the clock."""
         before, self.sample = self.sample, Sample()
         if not before:
             return "start", True
-        load = machine_load(before, self.sample)
+        load = "" if self.is_measuring else machine_load(before, self.sample)
         self.loads = [*self.loads[-4:], load]
         work = "hold" if held_until() else work_of_people(before, self.sample)
         try:
             work = work or ("gpu" if is_gpu_busy() else "")
         except Exception as error:
             status["error"] = f"cannot measure the GPU: {error}"
+        self.has_people_at_work = bool(work)
         if work or (load and self.loads.count("") <= 2):
             self.quiet = 0
             return work or load, True
@@ -73,12 +74,16 @@ class IdleWatch:
 
     def check(self) -> None:
         status: dict[str, object] = {}
-        limit = 0
+        limit, self.has_people_at_work = 0, False
         try:
             limit = idle_limit(Declaration(State().text))
             busy, is_work = self.observe(status) if limit else ("", False)
         except Exception as error:
             busy, is_work, status["error"] = "error", True, str(error)
+        # Measuring hides all other load, so it runs only while that cannot matter. It also waits for an update to finish.
+        self.checks += 1
+        may_measure = self.checks > 5 and (self.has_people_at_work or not (limit or status))
+        self.is_measuring = steer_measuring(self.is_measuring, may_measure)
         self.idle = 0 if is_work or not limit else self.idle + 1
         self.warned = self.warned + 1 if self.idle and self.idle >= limit - WARNING_MINUTES else 0
         write(IDLE + "status", json.dumps(dict(status, minutes=limit, idle=self.idle, busy=busy)))
@@ -95,10 +100,15 @@ class IdleWatch:
 def watch_idle() -> None:
     os.makedirs(IDLE + "holds", exist_ok=True)
     os.chmod(IDLE + "holds", 0o1777)
-    watch, kills = IdleWatch(), 0
+    watch, warner, kills = IdleWatch(), StopWarner(), 0
+    next_attempt = last_look = 0.0
     while True:
+        next_attempt = end_due_logins(next_attempt)
+        last_look = remember_logins(last_look)
         kills = remember_kills(kills)
         watch.check()
+        with suppress(Exception):  # the report names the cause
+            warner.check(Declaration(State().text), time.time())
         if is_full("/"):  # the SSM agent fails then, so this makes room for it and fetches what it could not deliver
             revoke_grants([])
         restore_filter()

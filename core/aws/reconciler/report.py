@@ -10,6 +10,7 @@ from typing import Any
 
 from .accounts import KEYS, expiry, key_files, managed_account, sudo_file, usable_shell
 from .declaration import Declaration, Mount, User
+from .lastday import are_last_days_watched
 from .mounttable import is_mounted, mounted_at
 from .state import State
 from .system import STATE, Problem, digest, is_full, lock, read
@@ -20,8 +21,10 @@ DESCRIBED = 20  # SSM returns 24,000 characters of output
 
 def check_user(state: State, user: User) -> None:
     account = managed_account(state, user.name)
-    if not account or expiry(user.name) != [""]:
+    if not account or expiry(user.name) not in ([""], [user.expires]):
         raise Problem("the account is missing or disabled")
+    if expiry(user.name) != [user.expires]:
+        raise Problem("the account does not have its last day")
     if read(KEYS + user.name).split("\n")[:-1] != user.keys or os.path.exists(sudo_file(account)) != user.sudo:
         raise Problem("its keys or sudo differ from the declaration")
     if user.uid and (account.pw_gid, account.pw_shell) != (grp.getgrnam(user.group).gr_gid, usable_shell(user)):
@@ -32,20 +35,28 @@ def check_accounts(state: State, declaration: Declaration) -> str:
     """Returns the digest that aws::AccountList::digest() has for the same accounts."""
     if not declaration.entries("accounts"):
         return ""
-    for name in {*state.users, *declaration.users}:
+    unwatched = [user.name for user in declaration.everyone.values() if user.until]
+    with state.step("accounts"):
+        if unwatched and are_last_days_watched():
+            unwatched = []
+    for name in {*state.users, *declaration.everyone}:
         with state.step("user", name):
             account = managed_account(state, name)
+            if name in unwatched:
+                raise Problem("nothing enforces its last day, because csis-idle.service is outdated or not running")
             if name in declaration.users:
                 check_user(state, declaration.users[name])
             elif account and (os.path.exists(KEYS + name) or (account.pw_uid >= 1000 and expiry(name) != ["1"])):
-                raise Problem("the account was removed but can still log in")
+                cause = "has ended" if name in declaration.everyone else "was removed"
+                raise Problem(f"the account {cause} but can still log in")
     with state.step("sshd"):
         if declaration.users and KEYS not in key_files():
             raise Problem("it does not read " + KEYS)
     words = []
-    for user in declaration.users.values():
+    for user in declaration.everyone.values():
         words += [user.name, str(user.uid or ""), user.group, user.shell, str(int(user.sudo))]
         words += sorted({key.split()[1] for key in user.keys})
+        words += [user.until] if user.until else []
     return digest(" ".join(words))
 
 

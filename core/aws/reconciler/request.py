@@ -17,6 +17,7 @@ from .inherited import inherit_accounts
 from .launch import LAUNCH_INPUT, begin_first_boot
 from .logins import logged_in_users
 from .mounttable import mounted_at
+from .presence import describe_people
 from .reconcile import converge, reconcile, refresh
 from .rehome import move_homes
 from .report import make_report
@@ -30,6 +31,7 @@ from .upgrade import move_agent_account, remove_old_scripts, take_over
 from .upkeepunits import install_upkeep
 from .work import ask_for_work, is_userdata_due, start_work
 
+OUTPUT_LIMIT = 23500  # SSM returns 24,000 characters
 REQUEST: dict[str, Any] = globals().get("REQUEST", {})  # the command sets it before it runs the program
 
 
@@ -120,6 +122,7 @@ def answer() -> None:
             report = make_report(found or State(), mounts)
         if action == "report":
             report["logins"] = logged_in_users()
+            report["people"] = describe_people(State(), report["logins"], OUTPUT_LIMIT - len(json.dumps(report)))
     sys.stdout.buffer.write(os.fsencode("csis-report: " + json.dumps(report, ensure_ascii=False, separators=(",", ":")) + "\n"))
 
 

@@ -12,7 +12,7 @@ def without_grants(text: str, grants: list[list[str]]) -> str:
     kept = []
     for line in text.split("\n"):
         words = line.split(" ")
-        revoked = [what for user, what in grants if words[0] in ("user", "former", "key") and words[1] == user]
+        revoked = [what for user, what in grants if words[0] in ("user", "former", "key", "until") and words[1] == user]
         if "login" in revoked or (words[0] == "key" and digest(words[3])[:16] in revoked):
             continue
         if words[0] == "user" and "sudo" in revoked:

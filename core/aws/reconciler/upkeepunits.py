@@ -17,6 +17,7 @@ from .memory import are_services_protected, last_kill, protect_services
 from .mountoptions import mount_options, read_only_storages
 from .packages import is_installed
 from .state import State
+from .stopwarning import declared_stops
 from .system import PROGRAM, Problem, is_active, read, run, write
 from .units import enable
 from .updates import last_update, needs_reboot
@@ -27,6 +28,9 @@ UNITS = {
     "csis-metadata.service": f"[Unit]\nStartLimitIntervalSec=0\n[Service]\nExecStart={PROGRAM} metadata\nRestart=always\n"
     "TasksMax=512\nMemoryMax=128M\n[Install]\nWantedBy=multi-user.target\n",
     "csis-idle.service": f"[Service]\nExecStart={PROGRAM} watch\nRestart=always\nRestartSec=60\n[Install]\nWantedBy=multi-user.target\n",
+    # In that slice, its weight is compared with that of each person.
+    "csis-homes.service": f"[Unit]\nBindsTo=csis-idle.service\n[Service]\nExecStart={PROGRAM} measure\nSlice=user.slice\nCPUWeight=1\n"
+    "Nice=19\nIOSchedulingClass=idle\nRuntimeMaxSec=2h\nTimeoutStopSec=5\n",
     "csis-updates.service": f"[Service]\nExecStart={PROGRAM} updates\nKillMode=process\n",
     "csis-updates.timer": "[Timer]\nOnActiveSec=1h\nOnUnitActiveSec=1h\n[Install]\nWantedBy=timers.target\n",
 }
@@ -40,7 +44,7 @@ def is_unit_running(unit: str) -> bool:
 def install_upkeep(is_new: bool) -> None:
     """Both units stay enabled and follow the declaration, so a change also reaches an instance that was stopped."""
     write(HOLD, f'#!/bin/sh\nexec {PROGRAM} hold "$@"\n', 0o755)
-    write("/etc/profile.d/csis-idle.sh", f"case $- in *i*) cat {IDLE}notice 2>/dev/null || : ;; esac\n")
+    write("/etc/profile.d/csis-idle.sh", f"case $- in *i*) cat {IDLE}notice {IDLE}stop-notice 2>/dev/null || : ;; esac\n")
     for name, text in UNITS.items():
         write("/etc/systemd/system/" + name, text)
     protect_services()
@@ -85,6 +89,10 @@ def describe_upkeep(state: State, declaration: Declaration) -> dict[str, Any]:
         if declaration.entries("ssh"):
             report["host_key"] = confirm_ssh(state, declaration)
             entries.append("ssh keys")
+    with state.step("schedule"):
+        zone, times = declared_stops(declaration)
+        if times and is_unit_running("csis-idle"):
+            entries.append(" ".join(["stops", zone, *times]))
     for kind, unit in UNIT_OF_ENTRY.items():
         with state.step(kind):
             if declaration.entries(kind) and is_unit_running(unit):

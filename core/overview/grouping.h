@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: CSIS Studio contributors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/overview/attention.h"
+
+namespace csis::overview {
+
+/// The entries as the Overview lists them: three or more of one kind share a line, whose log has each of
+/// them.
+QList<Attention> groupedByKind(const QList<Attention> &entries);
+
+} // namespace csis::overview
