@@ -131,7 +131,7 @@ QString OverviewText::backup(const DeployedRow &row, const QDateTime &now)
 
 QString OverviewText::pendingOfItem(const events::PendingItem &item)
 {
-    const QString edits = pending::RowText::texts(item).join(u"; "_s);
+    const QString edits = some(pending::RowText::texts(item), u"; "_s);
     const QString advice = withoutCodeMarks(pending::RowText::advice(item).sentence);
     if (item.action != events::PendingItem::Action::Update || edits.isEmpty())
         return pending::RowText::describe(item, u" · "_s);
