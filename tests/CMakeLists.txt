@@ -29,7 +29,7 @@ set(finished_parts "^(stateless_|stateserver_|providers_|safety_reuse_|sandbox[.
 set(broadest stateless_sample stateless_life stateless_upgrade stateless_values stateless_records stateless_builder
   stateserver_terraform safety_reuse_sandbox sandbox.terraform_1_15 okta_gids)
 # So do these long ones, to keep a cold run under an hour.
-set(long_variants review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins
+set(long_variants shell_term review_every_field sweep_sample stateplaces_s3 slow_delays slow_late_answers single_file_deployed deployed_aws_wins
   mishaps class_term history_short project_flows cli_dry_run deployed_after_ci account_endpoints account_answers team_names
   removal_one_file everyday_volumes ssh_without_state slow_sources month_of_metrics reconciler_work reconciler_seeded
   statemigration account_repairs safety_instances team_reviews everyday_accounts reconciler_packages leaving own_images

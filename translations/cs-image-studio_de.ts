@@ -10273,10 +10273,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
 <context>
     <name>csis::overview::ItemFacts</name>
     <message>
-        <source>Next apply</source>
-        <translation>Nächstes Anwenden</translation>
-    </message>
-    <message>
         <source>Address</source>
         <translation>Adresse</translation>
     </message>
@@ -10407,6 +10403,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Price</source>
         <translation>Preis</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Ausstehend</translation>
     </message>
 </context>
 <context>

@@ -24,7 +24,7 @@ public:
 
     QList<ItemFact> run()
     {
-        add(tr("Next apply"), OverviewText::pending(m_row));
+        add(tr("Pending"), OverviewText::pending(m_row));
         if (!m_row.isDeployed)
             return m_facts;
         if (m_row.isInstance())
