@@ -119,6 +119,9 @@ QStringList attentionLines(const QString &heading, const QList<overview::Attenti
         else if (one.level == overview::Attention::Level::Unchecked)
             fix = one.log.section(u'\n', 0, 0);
         lines.append(u"  "_s + QStringList{one.text, fix, button.remains}.join(u' ').simplified());
+        // It names the security group and the rule.
+        for (const QString &line : one.id == "port.open"_L1 ? one.log.split(u'\n') : QStringList())
+            lines.append(u"    "_s + line);
     }
     return lines.isEmpty() ? lines : QStringList{QString(), heading} + lines;
 }

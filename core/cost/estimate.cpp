@@ -270,9 +270,8 @@ private:
 
 bool ItemCost::isUpperLimit() const
 {
-    return std::ranges::any_of(lines, [](const CostLine &line) {
-        return line.rate && line.purpose == Purpose::StopsWhenIdle;
-    });
+    return std::ranges::any_of(
+        lines, [](const CostLine &line) { return line.rate && line.purpose == Purpose::StopsWhenIdle; });
 }
 
 void Estimate::append(ItemCost cost)

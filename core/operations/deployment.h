@@ -30,7 +30,7 @@ struct InstanceStatus
     QDateTime started = {};   ///< when it was last started
     /// Who was logged in at the time of `report`. Nothing if the instance was not asked, or did not answer.
     std::optional<QStringList> logins = {};
-    QString loginsProblem = {}; ///< why it did not answer
+    QString loginsProblem = {};              ///< why it did not answer
     std::optional<PeopleReport> people = {}; ///< its last answer, which can be older than `report`
 
     bool operator==(const InstanceStatus &) const = default;

@@ -54,7 +54,7 @@ Attention merged(const QList<Attention> &group)
     QStringList texts;
     for (const Attention &one : group) {
         names += one.names();
-        texts.append(one.text);
+        texts.append(one.id == "port.open"_L1 ? one.log : one.text);
         line.hosts += one.hosts;
         if (one.item.kind == first.item.kind)
             line.others += one.names();

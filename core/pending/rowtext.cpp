@@ -6,11 +6,11 @@
 #include "core/aws/addresses.h"
 #include "core/aws/scheduleactions.h"
 #include "core/base/remedies.h"
+#include "core/cost/costtext.h"
 #include "core/model/internalports.h"
 #include "core/model/schedule.h"
 #include "core/model/sshranges.h"
 #include "core/pending/accounttext.h"
-#include "core/cost/costtext.h"
 #include "core/pending/changetext.h"
 
 #include <QDateTime>

@@ -63,7 +63,7 @@ class Help(unittest.TestCase):
         self.assertIn("unexpected extra argument (import)", cli("drift", "import").stderr)
         text = cli("drift", "--help").stdout
         self.assertIn("Usage: cs-image-system drift [OPTIONS]", text)
-        self.assertEqual(re.findall(r"^  (--[a-z-]+)", text, re.MULTILINE), ["--strict", "--target"])
+        self.assertEqual(re.findall(r"^  (--[a-z-]+)", text, re.MULTILINE), ["--strict", "--report", "--target"])
 
     def test_a_typo_gets_a_suggestion(self):
         for line, meant in {

@@ -74,7 +74,8 @@ private Q_SLOTS:
         QTest::newRow("two nights")
             << "schedule: {start: '20:00', stop: '6:30', days: [fri, sun], time_zone: UTC}" << "$4.44/month";
         QTest::newRow("never stopped") << "schedule: {start: '08:00', time_zone: UTC}" << "$31.01/month";
-        QTest::newRow("never started") << "schedule: {stop: '19:00', time_zone: UTC}" << "$0.64/month + $0.042/hour";
+        QTest::newRow("never started")
+            << "schedule: {stop: '19:00', time_zone: UTC}" << "$0.64/month + $0.042/hour";
         QTest::newRow("stopped when idle") << "idle_stop: 1h" << "up to $31.01/month";
     }
 

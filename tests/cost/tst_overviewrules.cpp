@@ -61,8 +61,9 @@ private Q_SLOTS:
         const QDateTime fridayNight = at("2027-03-26T20:00:00Z"); // summer time begins that weekend
         QCOMPARE(model::nextStop({u"08:00"_s, u"19:00"_s, workdays, u"Europe/Berlin"_s}, fridayNight),
                  at("2027-03-29T17:00:00Z"));
-        QCOMPARE(model::nextStop({u"20:00"_s, u"06:00"_s, workdays, u"UTC"_s}, fridayNight.addSecs(6LL * 3600)),
-                 at("2027-03-27T06:00:00Z"));
+        QCOMPARE(
+            model::nextStop({u"20:00"_s, u"06:00"_s, workdays, u"UTC"_s}, fridayNight.addSecs(6LL * 3600)),
+            at("2027-03-27T06:00:00Z"));
         QVERIFY(!model::nextStop({u"08:00"_s, {}, {}, u"UTC"_s}, fridayNight).isValid());
     }
 

@@ -139,7 +139,9 @@ class Exposure(Classroom):
         self.ec2.release_address(AllocationId=address["AllocationId"])
         group = self.instances()["office"]["SecurityGroups"][0]["GroupId"]
         self.ec2.authorize_security_group_ingress(GroupId=group, IpProtocol="tcp", FromPort=22, ToPort=22, CidrIp="0.0.0.0/0")
-        for output in (self.cli("drift", "--strict", code=1), self.cli("status")):
+        strict = self.cli("status", "--strict", code=1)
+        self.assertRegex(strict.stdout, "Port 22 of .*office.* is open to the internet")
+        for output in (self.cli("drift", "--strict", code=1), self.cli("status"), strict):
             self.assertIn(f"({group}) also has 22 for 0.0.0.0/0", output.stdout)
             self.assertIn(f"the fixed address ({self.address}) no longer exists", output.stdout)
         self.assertIn("no longer has the address", self.cli("ssh-instructions", code=1).text)

@@ -76,6 +76,11 @@ class AfterCi(Deployed):
         self.cli("drift", "--strict")
         self.assertEqual([line for line in self.changed_files() if "meta-state" in line], [])
 
+    @case("access")
+    def people(self):
+        people = json.loads(self.cli("access", "--people", "--json").stdout)["people"]
+        self.assertIn("calc", [name for person in people for name in person["instances"]])
+
     @case("cost")
     def costing(self):
         names = {one["name"] for one in json.loads(self.cli("cost", "--so-far", "--json").stdout)["so_far"]["items"]}

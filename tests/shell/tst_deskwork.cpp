@@ -469,7 +469,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         QTest::keyClick(&window, Qt::Key_4, Qt::ControlModifier);
-        window.overview()->setCurrentIndex(1);
+        window.overview()->setCurrentWidget(window.overview()->metaState());
         shell::StateView *state = window.overview()->metaState();
         QTRY_COMPARE(state->storages()->rowCount(), 1);
         QCOMPARE(state->storages()->item(0, 1)->text(), u"archived"_s);

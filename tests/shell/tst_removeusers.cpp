@@ -6,6 +6,8 @@
 #include "tests/simulation/lab.h"
 #include "tests/support/testmain.h"
 #include "widgets/look/look.h"
+#include "widgets/overview/peopletab.h"
+#include "widgets/overview/peopleview.h"
 
 #include <QApplication>
 
@@ -141,17 +143,23 @@ private Q_SLOTS:
 
     void theOverviewRemovesTheSelectedPeople()
     {
-        showOverview();
-        selectDeployed(*m_studio, student(10).name);
-        selectDeployed(*m_studio, student(19).name, Qt::ShiftModifier);
+        shell::PeopleTab *people = window().overview()->people();
+        const auto selectFirst = [&] {
+            showOverview();
+            clickTab(window(), u"People"_s);
+            QTRY_COMPARE(people->view()->model()->rowCount(), 31);
+            people->reveal(student(10).name);
+            people->view()->setFocus();
+        };
+        selectFirst();
+        for (int more = 1; more < 10; ++more)
+            press(window(), Qt::Key_Down, Qt::ShiftModifier);
         keepPictures(&window(), u"remove-users-overview"_s);
-        click(window(), u"Remove 10 users…"_s);
+        click(*people, u"Remove…"_s);
         confirm(u"Remove 10 users"_s);
 
         // The rows of the removed people stay until the apply.
-        showOverview();
-        selectDeployed(*m_studio, student(10).name);
-        window().overview()->list()->setFocus();
+        selectFirst();
         press(window(), Qt::Key_A, Qt::ControlModifier);
         press(window(), Qt::Key_Delete);
         confirm(u"Remove 20 users"_s);

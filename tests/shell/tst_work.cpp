@@ -423,7 +423,7 @@ private Q_SLOTS:
         QVERIFY(studio.open());
         shell::MainWindow &window = studio.window();
         window.actions()->action(u"view.state"_s)->trigger();
-        window.overview()->setCurrentIndex(1);
+        window.overview()->setCurrentWidget(window.overview()->metaState());
         QTRY_COMPARE(window.overview()->metaState()->storages()->rowCount(), 2);
         QVERIFY(window.overview()->metaState()->driftText().contains(u"Check for drift"_s));
         QTableWidget *table = window.overview()->metaState()->storages();

@@ -9,7 +9,6 @@
 #include "widgets/look/icons.h"
 #include "widgets/operations/commandcatalog.h"
 #include "widgets/operations/guided.h"
-#include "widgets/operations/userremovalsheet.h"
 
 using namespace Qt::StringLiterals;
 
@@ -67,15 +66,7 @@ QList<PaletteEntry> RowCommands::entries() const
         all.append(sshInstructions());
     for (const CommandRequest &request : others())
         add({}, request.title + u'…', request);
-    return m_rows.size() > 1 ? all + userRemoval() : all;
-}
-
-QList<PaletteEntry> RowCommands::userRemoval() const
-{
-    QList<model::ItemRef> items;
-    for (const DeployedRow &row : m_rows)
-        items.append(row.item);
-    return UserRemovalSheet::entries(m_workspace, items);
+    return all;
 }
 
 QList<PaletteEntry> RowCommands::buttons() const
@@ -98,7 +89,7 @@ QList<PaletteEntry> RowCommands::buttons() const
     if (std::ranges::all_of(m_rows, &DeployedRow::isVolume))
         add(tr("Snapshot…"), snapshot(),
             [](const DeployedRow &row) { return row.state == "in-use"_L1 || row.state == "available"_L1; });
-    return m_rows.size() > 1 ? all + userRemoval() : all;
+    return all;
 }
 
 PaletteEntry RowCommands::sshInstructions() const
@@ -143,7 +134,8 @@ Result<CommandRequest> RowCommands::restart() const
         return QString(tr("This ends all sessions and programs there.") + u"\n\n"_s +
                        overview::OverviewText::logins(newer ? *newer : row, QDateTime::currentDateTimeUtc()));
     };
-    CommandRequest request{tr("Restart %1").arg(item.name), explain(), {u"reboot"_s, u"--yes"_s}, tr("Restart")};
+    CommandRequest request{
+        tr("Restart %1").arg(item.name), explain(), {u"reboot"_s, u"--yes"_s}, tr("Restart")};
     request.currentExplanation = explain;
     return inRows(request, item.kind, {item.name}, tr("restarting…"));
 }

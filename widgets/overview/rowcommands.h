@@ -31,8 +31,6 @@ public:
 
     /// It covers all instances that have `ssh_from`, whichever are selected.
     PaletteEntry sshInstructions() const;
-    /// Empty unless one of the rows is a declared user.
-    QList<PaletteEntry> userRemoval() const;
 
     Result<CommandRequest> start() const;
     Result<CommandRequest> stop() const;
