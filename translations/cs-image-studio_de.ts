@@ -10136,10 +10136,6 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
         <translation>Einstellungen</translation>
     </message>
     <message>
-        <source>disks</source>
-        <translation>Datenträger</translation>
-    </message>
-    <message>
         <source>backups</source>
         <translation>Sicherungen</translation>
     </message>
@@ -10158,6 +10154,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>checked: %1</source>
         <translation>geprüft: %1</translation>
+    </message>
+    <message>
+        <source>disk space</source>
+        <translation>Speicherplatz</translation>
     </message>
 </context>
 <context>

@@ -129,8 +129,8 @@ QString Condition::headline() const
 
 QString Condition::words(const QList<Check> &checks)
 {
-    const QStringList all{tr("states"), tr("ports"),   tr("settings"),
-                          tr("disks"),  tr("backups"), tr("budget")};
+    const QStringList all{tr("states"),     tr("ports"),   tr("settings"),
+                          tr("disk space"), tr("backups"), tr("budget")};
     QStringList chosen;
     for (const Check check : checks)
         chosen.append(all.at(int(check)));

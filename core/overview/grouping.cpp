@@ -79,14 +79,16 @@ Attention merged(const QList<Attention> &group)
 
 QList<Attention> groupedByKind(const QList<Attention> &entries)
 {
-    constexpr qsizetype fewest = 3;
+    constexpr qsizetype fewestAlike = 3;
+    constexpr qsizetype fewestChanges = 6; // each of these says something else
     QMap<std::pair<QString, Attention::Level>, QList<Attention>> kinds;
     for (const Attention &one : entries)
         kinds[{one.id, one.level}].append(one);
     QList<Attention> lines;
     for (const Attention &one : entries) {
         const QList<Attention> &group = kinds[{one.id, one.level}];
-        if (group.size() < fewest || GroupText::of(one.id).isEmpty())
+        if (group.size() < (one.id == "item.drift"_L1 ? fewestChanges : fewestAlike) ||
+            GroupText::of(one.id).isEmpty())
             lines.append(one);
         else if (one == group.first())
             lines.append(merged(group));

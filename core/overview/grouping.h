@@ -6,7 +6,7 @@
 
 namespace csis::overview {
 
-/// The entries as the Overview lists them: three or more of one kind share a line, whose log has each of
+/// The entries as the Overview lists them: several of one kind share a line, whose log has each of
 /// them.
 QList<Attention> groupedByKind(const QList<Attention> &entries);
 

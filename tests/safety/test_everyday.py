@@ -247,7 +247,7 @@ class Drift(Everyday):
         self.set("instances", "web", schedule={"stop": "19:00", "time_zone": "UTC"})
         self.cli("replace", "web")
         self.apply()
-        self.assertEqual(self.cost_differences(), ["+$26.57/month - usage", "+$26.57/month", "- usage"])  # it may run all month
+        self.assertEqual(self.cost_differences(), ["-$3.80/month ± usage", "-$3.80/month + usage", "- usage"])  # nothing starts it
         self.assertEqual(list(self.schedules()), [f"csis-{self.running()[0]}-stop"])
         self.assertIn("user bob", self.published_accounts())
         self.assertEqual(self.client("dlm").get_lifecycle_policies()["Policies"], [])

@@ -83,7 +83,9 @@ class Runs(ProjectTest):
             marker.unlink()
         shown = self.terminal("apply", "yes\n")
         self.assertEqual(shown.count("Type yes"), 1)
-        self.assertRegex(shown, "(?s)Summary:.*of disks.*of shares.*Type yes.*of disks: created.*of shares: created")
+        self.assertRegex(
+            shown, "(?s)Summary:.*of disks.*of shares.*Type yes(?=.*of disks: created)(?=.*of shares: created)"
+        )  # side by side
         self.calls()
         self.assertIn("No changes.", self.terminal("apply"))
         self.assertEqual(set(self.calls()), {"plan", "show"})

@@ -83,7 +83,7 @@ class Attached(ReadOnly):
         run = self.apply("instance-image", answer="no\n", code=1)
         self.assertEqual(run.effects(), [(kind, self.running()[0]) for kind in ("unmount", "update")])
         self.assertTrue(run.named("run-finished")[0]["cancelled"])
-        self.assertEqual(self.commands(), ["update"])
+        self.assertEqual(self.commands(), ["update", "status"])  # the earlier stop asked who was logged in
         self.assertEqual(self.volume("output")["State"], "in-use")
 
     def test_04_a_mounted_volume_is_not_archived(self):
@@ -93,7 +93,7 @@ class Attached(ReadOnly):
 
     def test_05_an_accepted_detach_unmounts(self):
         self.apply("instance-image")
-        self.assertEqual(self.commands(), ["update", "unmount", "update"])
+        self.assertEqual(self.commands(), ["update", "status", "unmount", "update"])
         self.assertEqual(self.volume("output")["State"], "available")
 
     def test_06_the_wrong_account_plans_nothing(self):

@@ -227,7 +227,8 @@ private Q_SLOTS:
         press(window(), Qt::Key_4, Qt::ControlModifier);
         awaitCell(u"gpu"_s, Column::Status, u"running"_s);
         awaitCell(u"gpu"_s, Column::Routine, u"stops after 60 idle minutes"_s);
-        awaitCell(u"member"_s, Column::Status, u"on gpu, web"_s);
+        QCOMPARE(window().workspace()->live()->summary()->people.first().instances,
+                 (QStringList{u"gpu"_s, u"web"_s}));
     }
 
     void renameAUserAndRestoreASnapshot()

@@ -139,7 +139,7 @@ private Q_SLOTS:
         CSIS_SHOWS(window(), u"Running: 2 of 2, $1."_s);
         CSIS_SHOWS(window(), u"by the month's end"_s);
         CSIS_SHOWS(window(), u"People: 1 logged in, 2 in the project"_s);
-        CSIS_SHOWS(window(), u"Checked: 1 thing needs you, states, ports, settings, disks, backups"_s);
+        CSIS_SHOWS(window(), u"Checked: 1 thing needs you, states, ports, settings, disk space, backups"_s);
         QVERIFY(button(*window().findChild<shell::MainToolBar *>(), u"1 thing needs you"_s));
         CSIS_SHOWS(window(), u"data is 94% full. Grow to 630 GiB"_s);
         CSIS_SHOWS(window(), u"web ran 719 hours in 30 days, and its CPU was busy in 8 of them."_s);

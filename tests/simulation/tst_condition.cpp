@@ -125,11 +125,12 @@ private Q_SLOTS:
         deploy(inSeparateFiles);
         const Printed healthy = m_project->command("status --strict");
         VERIFY_HAS(healthy.all(),
-                   "Nothing needs you (checked: states, ports, settings, disks, backups, budget");
+                   "Nothing needs you (checked: states, ports, settings, disk space, backups, budget");
         CSIS_ENDS_WITH(healthy, 0);
         const Printed plain = m_project->command("status");
-        VERIFY_HAS(plain.out,
-                   "Partly checked (checked: states, backups; not checked: ports, settings, disks, budget)");
+        VERIFY_HAS(
+            plain.out,
+            "Partly checked (checked: states, backups; not checked: ports, settings, disk space, budget)");
         CSIS_ENDS_WITH(plain, 0);
 
         const QByteArray account = fileBytes(SimulatedAccount::path());

@@ -198,6 +198,7 @@ CommandCatalog::Requests CommandCatalog::accessRequests() const
     all[u"ssh-config"_s].withheld = {u"--member"_s, u"--all-members"_s, u"--export"_s};
     all[u"member-kit"_s].withheld = {u"--user"_s, u"--out"_s, u"--os"_s, u"--portable"_s, u"--all-members"_s};
     all[u"access"_s].printsDocument = true;
+    all[u"access"_s].withheld = {u"--people"_s}; // that is a tab of the Overview
     all[u"member-kits"_s].withheld = all[u"member-kit"_s].withheld + QStringList{u"--member"_s};
     all[u"member-policy"_s].withheld = {u"--bootstrap"_s, u"--metrics"_s, u"--roles"_s};
     all[u"member-policy"_s].outputName = u"member-policy.json"_s;

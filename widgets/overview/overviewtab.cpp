@@ -85,7 +85,7 @@ QWidget *OverviewTab::makeTiles()
         return tile;
     };
     m_tiles = {add(tr("Running"), 3, u"view.state"_s), add(tr("This month"), 5, u"view.cost"_s),
-               add(tr("People"), 4, u"view.people"_s), add(tr("Checked"), 6, u"state.refresh"_s)};
+               add(tr("People"), 4, u"view.people"_s), add(tr("Checked"), 7, u"state.refresh"_s)};
     return row->parentWidget();
 }
 
