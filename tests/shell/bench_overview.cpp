@@ -21,7 +21,7 @@ private Q_SLOTS:
         look::Look::instance().install(*qApp);
         QByteArray yaml = "defaults: 2\nid: class\nregion: us-east-2\nusers:\n";
         for (int i = 100; i < 400; ++i)
-            yaml += "  - {name: s" + QByteArray::number(i) +
+            yaml += "  - {name: s" + QByteArray::number(i) + ", uid: 20" + QByteArray::number(i) +
                     ", public_keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + QByteArray(40, 'A') +
                     QByteArray::number(i) + "]}\n";
         yaml += "instances:\n";
