@@ -118,7 +118,10 @@ class Accounts(OnS3, Team, Everyday):
         self.cli("start", "web")
         self.plan()
         self.assertIn("stopped and started", self.review())
-        self.assertRegex(self.notes(self.apply()), r"\ANot checked: the vCPU quotas\. [^:]*\Z")  # and nothing is pending
+        # The revocation that waited for the start is the last note, so nothing is pending.
+        self.assertRegex(
+            self.notes(self.apply()), r"\ANot checked: the vCPU quotas\. .*Revoked on web \(simulated\): the logins of bob, erin\.\Z"
+        )
 
     def test_05_without_live_updates_a_removal_is_never_a_match(self):
         self.change("cfg/_config.yml", "live_updates: true", "live_updates: false")
