@@ -193,11 +193,8 @@ class Instances(ProjectTest):
         self.apply()
         instances = self.running()
         entry = self.remove("instances", "analysis")
-        program = len(
-            self.ssm.describe_parameters(Filters=[{"Key": "Name", "Values": ["/csis/QuickstartSession/accounts/reconciler/"]}])[
-                "Parameters"
-            ]
-        )
+        parts = [{"Key": "Name", "Values": ["/csis/QuickstartSession/accounts/reconciler/"]}]
+        program = sum(len(page["Parameters"]) for page in self.ssm.get_paginator("describe_parameters").paginate(Filters=parts))
         self.assertEqual(self.apply("instance-image").count("destroy"), program)
         self.set("instances", "analysis", **entry)
         self.assertEqual(self.apply("instance-image").count("create", "replace", "destroy"), program)
