@@ -6,7 +6,7 @@
 
 namespace csis::model {
 
-/// The zone for which an IANA alias stands, as America/New_York for US/Eastern. Any other name stays. Many
+/// The target of an IANA alias, such as America/New_York for US/Eastern. Any other name is unchanged. Many
 /// systems install the aliases only on request.
 QString primaryZoneName(const QString &name);
 
