@@ -55,7 +55,7 @@ struct Configuration {
     QList<model::Image> images;
     QList<model::Instance> instances;
     /// With `bake_images`: the scripts and playbooks that modifications name, and their roles, by path in the project.
-    QMap<QString, QByteArray> modificationFiles;
+    QMap<QString, std::optional<QByteArray>> modificationFiles;
     ModuleFeatures modules;
 
     bool isSingleFile = false;

@@ -38,6 +38,23 @@ QString modificationPath(const QString &written)
     return path.startsWith(u'/') || path.startsWith(u'.') || path.contains("/."_L1) ? QString() : path;
 }
 
+bool isInReservedDirectory(const QString &path)
+{
+    static const QStringList reserved{u"_private"_s, u"generated"_s, u"meta-state"_s, u"overlays"_s,
+                                      u"state"_s};
+    return reserved.contains(path.section(u'/', 0, 0));
+}
+
+bool linksToPrivateFile(const Files &files, const QString &root, const QString &path)
+{
+    const QString base = files.resolvedPath(root) + u'/';
+    const QString real = files.resolvedPath(root + u'/' + path);
+    if (real.isEmpty() || real == base + path)
+        return false;
+    const QString target = real.startsWith(base) ? modificationPath(real.sliced(base.size())) : QString();
+    return target.isEmpty() || isInReservedDirectory(target);
+}
+
 QStringList playbookFolders(const QString &playbook)
 {
     if (playbook.contains(u'/'))
@@ -45,7 +62,7 @@ QStringList playbookFolders(const QString &playbook)
     return {u"roles"_s, u"tasks"_s, u"handlers"_s, u"vars"_s, u"group_vars"_s, u"files"_s, u"templates"_s};
 }
 
-QMap<QString, QByteArray> readModificationFiles(const Files &files, const SourceTree &tree)
+QMap<QString, std::optional<QByteArray>> readModificationFiles(const Files &files, const SourceTree &tree)
 {
     if (std::ranges::none_of(tree.files, [](const QByteArray &text) { return text.contains("bake_images"); }))
         return {};
@@ -67,9 +84,12 @@ QMap<QString, QByteArray> readModificationFiles(const Files &files, const Source
         for (const QString &file : files.list(base + folder, true).value_or(QStringList()))
             paths.append(modificationPath(file.mid(base.size())));
     }
-    QMap<QString, QByteArray> found;
+    paths.removeAll(QString());
+    QMap<QString, std::optional<QByteArray>> found;
     for (const QString &path : std::as_const(paths)) {
-        if (const Result<QByteArray> bytes = files.read(base + path); bytes && !path.isEmpty())
+        if (linksToPrivateFile(files, tree.root, path))
+            found.insert(path, std::nullopt);
+        else if (const Result<QByteArray> bytes = files.read(base + path))
             found.insert(path, *bytes);
     }
     return found;

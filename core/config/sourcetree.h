@@ -19,7 +19,7 @@ struct SourceTree {
     QString root; ///< absolute path, for messages and relative module paths
     QMap<QString, QByteArray> files;
     QMap<QString, Error> unreadable; ///< files that exist but could not be read
-    QMap<QString, QByteArray> modificationFiles = {}; ///< see readModificationFiles; not part of the digest
+    QMap<QString, std::optional<QByteArray>> modificationFiles = {}; ///< see readModificationFiles; not part of the digest
     ModuleFeatures modules;
     /// Only where the root has no settings: a file in it that is named almost like the single file, and a project above it.
     QString misnamedFile = {};

@@ -23,7 +23,6 @@ constexpr qint64 largestScript = 1'000'000;
 // The script is sent to AWS and stored in meta-state, so no path may lead to a private file.
 Result<QString> scriptPath(const QString &written)
 {
-    static const QStringList reserved{u"generated"_s, u"meta-state"_s, u"overlays"_s, u"state"_s};
     const QString path = modificationPath(written);
     if (path.isEmpty() || path.startsWith(u'~') || path.contains(u'\\') || path.contains(u':'))
         return failure(userdataFileId,
@@ -31,10 +30,10 @@ Result<QString> scriptPath(const QString &written)
                                "such as scripts/setup.sh."));
     if (isYaml(path))
         return failure(userdataFileId, Say::tr("This is a YAML file. Name a file with shell lines."));
-    if (const QString folder = path.section(u'/', 0, 0); reserved.contains(folder))
-        return failure(
-            userdataFileId,
-            Say::tr("The directory %1 has another purpose. Move the script out of it.").arg(folder));
+    if (isInReservedDirectory(path))
+        return failure(userdataFileId,
+                       Say::tr("The directory %1 has another purpose. Move the script out of it.")
+                           .arg(path.section(u'/', 0, 0)));
     return path;
 }
 
@@ -44,9 +43,7 @@ Result<QByteArray> readScript(const Files &files, const QString &root, const QSt
     if (!files.isFile(base + path))
         return failure(userdataFileId,
                        Say::tr("There is no such file. The path is relative to the project's directory."));
-    const QString realBase = files.resolvedPath(root) + u'/';
-    if (const QString real = files.resolvedPath(base + path);
-        !real.startsWith(realBase) || !scriptPath(real.sliced(realBase.size())))
+    if (linksToPrivateFile(files, root, path))
         return failure(userdataFileId,
                        Say::tr("A symbolic link leads out of the project or to a private file. "
                                "Copy the script into the project."));

@@ -15,8 +15,7 @@ using namespace Qt::StringLiterals;
 namespace csis::packer {
 namespace {
 
-QMap<QString, QByteArray> filesOf(const config::Configuration &configuration,
-                                  const Modification &modification)
+void addFiles(Modification &modification, const config::Configuration &configuration)
 {
     QStringList paths;
     QStringList folders;
@@ -25,13 +24,15 @@ QMap<QString, QByteArray> filesOf(const config::Configuration &configuration,
         if (modification.isAnsible())
             folders += config::playbookFolders(paths.last());
     }
-    QMap<QString, QByteArray> files;
     for (const auto &[path, bytes] : configuration.modificationFiles.asKeyValueRange()) {
         const auto contains = [&path](const QString &folder) { return path.startsWith(folder + u'/'); };
-        if (paths.contains(path) || std::ranges::any_of(folders, contains))
-            files.insert(path, bytes);
+        if (!paths.contains(path) && std::ranges::none_of(folders, contains))
+            continue;
+        if (bytes)
+            modification.files.insert(path, *bytes);
+        else
+            modification.privateLinks.append(path);
     }
-    return files;
 }
 
 } // namespace
@@ -107,7 +108,7 @@ QList<Modification> modificationsOf(const config::Configuration &configuration, 
                                    ? configuration.defaultBuilder(config::BuilderClass::Mod)
                                    : configuration.builder(config::BuilderClass::Mod, type);
         modification.paths = textsOf(node.find(modification.isAnsible() ? u"playbooks"_s : u"scripts"_s));
-        modification.files = filesOf(configuration, modification);
+        addFiles(modification, configuration);
         for (const yaml::Node &variables :
              {series.builder->variables, series.image->variables, node.find(u"config")}) {
             for (const yaml::Entry &entry : variables.entries())

@@ -16,6 +16,7 @@ struct Modification
     const model::Builder *builder = nullptr; ///< null if `type` names none
     QStringList paths;                       ///< of its scripts or playbooks, as written
     QMap<QString, QByteArray> files;         ///< those of them that exist, and the playbooks' folders
+    QStringList privateLinks;                ///< the links among them that were not read
     QJsonObject variables; ///< the `variables` of the image builder and the image, then its own `config`
 
     bool isAnsible() const { return builder && builder->type == QLatin1StringView("ansible"); }

@@ -165,6 +165,13 @@ private:
 
     void checkFiles(const Modification &modification)
     {
+        if (!modification.privateLinks.isEmpty()) {
+            add(modification.node,
+                tr("a symbolic link leads from %1 out of the project or to a private file; "
+                   "remove the link, or replace it with a copy that may be committed")
+                    .arg(modification.privateLinks.first()));
+            return;
+        }
         for (const QString &written : modification.paths) {
             const auto file = modification.files.constFind(config::modificationPath(written));
             if (file == modification.files.cend())

@@ -101,6 +101,30 @@ class Plans(BakingProject):
             self.assertIn(message, self.cli("bake", "--yes", code=1).text)
             self.edit(IMAGES, new, old)
 
+    def test_a_link_to_a_private_file_is_not_copied(self):
+        self.turn_on()
+        self.add_modifications()
+        secret = "echo not for git\n"
+        for link, target in [
+            ("ansible/key", "../key"),
+            ("ansible/key", ".env"),
+            ("ansible/key", "_private/key"),
+            ("scripts/setup.sh", "../key"),
+        ]:
+            with self.subTest(link=link, target=target):
+                self.write(target, secret)
+                (self.project / link).unlink(missing_ok=True)
+                (self.project / link).symlink_to(f"../{target}")
+                self.cli("run", "instance-image", "--no-apply", "--no-tool", code=None)
+                copies = [path for path in self.project.glob("generated/**/*") if path.is_file() and secret in path.read_text()]
+                self.assertEqual(copies, [])
+                self.assertIn(f"a symbolic link leads from {link}", self.cli("bake", "--yes", code=1).text)
+                (self.project / link).unlink()
+
+        self.write("shared/setup.sh", "echo shared\n")
+        (self.project / "scripts/setup.sh").symlink_to("../shared/setup.sh")
+        self.assertIn(CHILD, self.due("workbench"))
+
     def test_packer_is_missing_or_would_leave_this_computer(self):
         self.turn_on()
         self.program("packer", "exit 1")

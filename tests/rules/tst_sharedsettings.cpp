@@ -261,6 +261,7 @@ private Q_SLOTS:
         QTest::newRow("both keys") << "a.sh, userdata: ls"_ba << "x"_ba << u"Keep one"_s;
         QTest::newRow("template") << "'{{ this.name }}.sh'"_ba << "x"_ba << u"plain path"_s;
         QTest::newRow("state") << "state/a.tfstate"_ba << "x"_ba << u"another purpose"_s;
+        QTest::newRow("decrypted copy") << "_private/a.sh"_ba << "x"_ba << u"another purpose"_s;
         for (const char *path : {"../lab/a.sh", "/lab/a.sh", "x/../../a.sh", ".env", "~/a.sh", "''"})
             QTest::newRow(path) << QByteArray(path) << "x"_ba << u"inside the project"_s;
     }
