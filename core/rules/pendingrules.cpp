@@ -37,6 +37,8 @@ QString settingsText(const Pending &item, const auto &isWanted)
 
 void checkImmutable(const Subject &subject, Findings &findings)
 {
+    if (!subject.loads)
+        return;
     for (const Pending &item : subject.pending->items) {
         if (item.immutable.isEmpty())
             continue;
@@ -75,6 +77,8 @@ Advice adviceOnRow(const events::PendingItem &item)
 
 void checkInside(const Subject &subject, Findings &findings)
 {
+    if (!subject.loads)
+        return;
     for (const Pending &item : subject.pending->items) {
         if (item.inside.isEmpty())
             continue;

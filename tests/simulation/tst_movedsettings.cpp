@@ -40,6 +40,13 @@ private Q_SLOTS:
         VERIFY_HAS(QString::fromUtf8(fileBytes(project.path(u"cfg/_config.yml"_s))), "instance_defaults:");
         CSIS_ENDS_WITH(project.command("plan --detailed-exitcode"), 0);
 
+        // A clone lacks a script that was not committed. That is no reason to replace an instance.
+        QVERIFY(QFile::remove(script));
+        const QString output = project.apply().err.simplified();
+        VERIFY_HAS(output, "There is no such file");
+        QVERIFY2(!output.contains("replace"_L1, Qt::CaseInsensitive), qPrintable(output));
+        QVERIFY(writeBytes(script, "echo ${HOME}\necho two\n"));
+
         // The shared protection holds, and a changed script is noticed.
         QCOMPARE_NE(project.command("remove b").exit, 0);
         QVERIFY(writeBytes(script, "echo other\n"));
