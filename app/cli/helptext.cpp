@@ -48,6 +48,11 @@ bool isShown(const Option &option, const Action *action)
                        (name != "--target" || (action->globals.used & Globals::Target) != 0));
 }
 
+QString typedCommand(const Alias &alias)
+{
+    return u"%1 %2"_s.arg(QLatin1StringView(alias.command), QLatin1StringView(alias.action)).trimmed();
+}
+
 QString helpFooter(const DeclaredCommand &declared)
 {
     const CommandInfo &info = declared.info;
@@ -71,6 +76,8 @@ QString helpFooter(const DeclaredCommand &declared)
         examples.removeIf([action](const QString &line) {
             return line.section(u' ', 2, 2) != QLatin1StringView(action->name);
         });
+    if (declared.alias)
+        examples.replaceInStrings(typedCommand(*declared.alias), QLatin1StringView(declared.alias->name));
     return examples.isEmpty() ? text : text + u"\n\nExamples:\n  "_s + examples.join(u"\n  "_s);
 }
 
@@ -182,8 +189,7 @@ QString dryRunText(const DryRun &dryRun)
 
 QString aliasText(const Alias &alias)
 {
-    const QString words = QString::fromLatin1(alias.command) + u' ' + QString::fromLatin1(alias.action);
-    return u"Same as '%1'"_s.arg(words.trimmed());
+    return u"Same as '%1'"_s.arg(typedCommand(alias));
 }
 
 QStringList examplesOf(const CommandInfo &info)

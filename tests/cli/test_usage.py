@@ -152,6 +152,9 @@ class Usage(unittest.TestCase):
         self.assertEqual(options[1] - options[0], {"--approved", "--outputs", "--parallelism", "--yes"})
         self.assertIn("--dry-run: Shows the plan", apply)
 
+    def test_the_example_of_an_alias_uses_its_name(self):
+        self.assertEqual(cli("drift --help").stdout.partition("Examples:")[2].strip(), "cs-image-system drift --strict")
+
 
 if __name__ == "__main__":
     unittest.main()

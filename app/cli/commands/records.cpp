@@ -22,7 +22,7 @@ public:
     CommandInfo info() const override
     {
         return {"forget", "Remove a terminated instance from meta-state", CommandGroup::Resources,
-                DryRun::rejected(tr("`state query` shows which recorded instances no longer exist.")), {Globals::Project | Globals::Json}, "forget instance web", Deployed::Requests};
+                DryRun::rejected(tr("`drift` shows which recorded instances no longer exist.")), {Globals::Project | Globals::Json}, "forget instance web", Deployed::Requests};
     }
 
     void declare(OptionSet &options) override
@@ -171,7 +171,7 @@ public:
         return {"state", "Check for drift, or update meta-state", CommandGroup::Resources,
                 {{"query", "Check whether AWS differs from what was last applied", DryRun::readOnly(), {Globals::Project | Globals::Json}, Deployed::Records},
                  {"import", "Add the project's unrecorded images and storages to meta-state, and rebuild a lost state",
-                  DryRun::rejected(tr("`state query` lists the unrecorded resources.")), {Globals::Project | Globals::Json}, Deployed::Requests},
+                  DryRun::rejected(tr("`drift` lists the unrecorded resources.")), {Globals::Project | Globals::Json}, Deployed::Requests},
                  {"sync", "Update meta-state with what other checkouts have applied",
                   DryRun::supported(tr("Only lists what has changed.")), {Globals::Project | Globals::Json}}},
                 "state query --strict\nstate import --storage legacy --id vol-0123456789abcdef0\nstate sync"};

@@ -116,7 +116,7 @@ public:
                  {"status", "Report whether the emulator is running", DryRun::readOnly(), {folder}},
                  // Studio passes its overlays to reset and move-records.
                  {"reset", "Delete everything in the sandbox",
-                  DryRun::rejected(tr("`state query --target sandbox` checks the resources that the sandbox has now.")),
+                  DryRun::rejected(tr("`drift --target sandbox` checks the resources that the sandbox has now.")),
                   {folder | Globals::Overlay, Globals::Undeclare}},
                  {"env", "Print the shell commands that point other tools at the emulator", DryRun::readOnly(), {project}},
                  {"move-records", "Move what an older version recorded for the sandbox out of meta-state",
