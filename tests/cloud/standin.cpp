@@ -37,7 +37,7 @@ StandIn::StandIn(Script script) : m_script(std::move(script)), m_listener(::sock
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
     auto *plain = reinterpret_cast<sockaddr *>(&address);
-    if (::bind(m_listener, plain, size) != 0 || ::listen(m_listener, 16) != 0 || ::getsockname(m_listener, plain, &size) != 0)
+    if (::bind(m_listener, plain, size) != 0 || ::listen(m_listener, SOMAXCONN) != 0 || ::getsockname(m_listener, plain, &size) != 0)
         qFatal("the stand-in cannot listen");
     m_port = ntohs(address.sin_port);
     m_thread = std::thread([this] { serve(); });
