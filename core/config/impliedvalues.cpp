@@ -269,6 +269,13 @@ QByteArray impliedText(const yaml::Node &written, const VolumeZones &deployed)
         .toUtf8();
 }
 
+yaml::Node impliedInstanceKeys(const yaml::Node &written)
+{
+    const yaml::Node bare = yaml::read({model::singleFile, "instances: [{name: a}]"}).root;
+    const QByteArray implied = impliedText(yaml::overlaid(written, bare));
+    return yaml::read({model::impliedFile, implied}).root.find(u"instances").items().value(0);
+}
+
 QList<yaml::Node> impliedHomes(const yaml::Node &written)
 {
     const ImpliedProject project = projectOf(written);

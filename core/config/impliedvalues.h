@@ -15,6 +15,8 @@ namespace csis::config {
 QByteArray impliedText(const yaml::Node &written, const VolumeZones &deployed = {});
 /// The same from the bytes of the file.
 QByteArray impliedText(const QByteArray &written, const VolumeZones &deployed = {});
+/// What it implies for an instance that has only a name.
+yaml::Node impliedInstanceKeys(const yaml::Node &written);
 /// The entries of the home volumes that its instances imply.
 QList<yaml::Node> impliedHomes(const yaml::Node &written);
 

@@ -54,11 +54,10 @@ QList<TextEdit> changedLines(const QByteArray &before, const QByteArray &after)
 }
 
 // Without an instance's `users`, its whole group gets accounts.
-bool mustStayWhenEmpty(const yaml::Path &list)
+bool mustStayWhenEmpty(const Place &list)
 {
-    const bool isOfInstance = list.size() == 3 && list.first().key == "instances"_L1;
-    const bool isShared = list.size() == 2 && list.first().key == model::instanceDefaultsKey;
-    return (isOfInstance || isShared) && list.last().key == "users"_L1;
+    const bool isShared = list.parent().path == yaml::Path{{model::instanceDefaultsKey}};
+    return (isInstanceKey(list) || isShared) && list.path.last().key == "users"_L1;
 }
 
 yaml::Node parsedValue(const QString &text)
@@ -69,7 +68,7 @@ yaml::Node parsedValue(const QString &text)
 // An edit is for one place, so whatever shares that place through an anchor keeps its value.
 void unshare(ProjectEdit &edit, const Place &place, yaml::PlannedEdit planned)
 {
-    if (place.path.size() > 3 || planned == yaml::PlannedEdit::Extend)
+    if (!isInstanceKey(place) || planned == yaml::PlannedEdit::Extend)
         copyInherited(edit, place);
     const Result<QByteArray> before = edit.contents(place.file);
     if (!before)
@@ -322,7 +321,7 @@ void ProjectEdit::setList(const Place &list, const QStringList &entries)
 
 void ProjectEdit::remove(const Place &place)
 {
-    if (place.path.size() == 3 && isInherited(*this, place)) {
+    if (isInstanceKey(place) && isInherited(*this, place)) {
         setYaml(place, u"null"_s);
         return;
     }
@@ -341,9 +340,9 @@ void ProjectEdit::removeEntry(const Place &place)
     // Without its list, an overlay would leave the project's list in effect.
     const bool isInOverlay = m_loaded.configuration && isOverlay(*m_loaded.configuration, place.file);
     copyInherited(*this, place);
-    const bool overridesShared = holder.path.size() == 3 && !sharedValueAt(*this, holder).isMissing();
-    const bool goesToo = at(holder).size() <= 1 && holder.path.size() > 1 &&
-                         !mustStayWhenEmpty(holder.path) && !isInOverlay && !overridesShared;
+    const bool overridesShared = isInstanceKey(holder) && !sharedValueAt(*this, holder).isMissing();
+    const bool goesToo = at(holder).size() <= 1 && holder.path.size() > 1 && !mustStayWhenEmpty(holder) &&
+                         !isInOverlay && !overridesShared;
     remove(goesToo ? holder : place);
 }
 

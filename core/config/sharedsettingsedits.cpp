@@ -17,11 +17,26 @@ Place sharedPlace(const ProjectEdit &edit, const QString &key)
            QString(model::instanceDefaultsKey) / key;
 }
 
+std::optional<Place> instanceKeyOf(const Place &place)
+{
+    constexpr qsizetype depth = 3; // the list, its entry and the key
+    if (place.path.size() < depth || place.path.first().key != "instances"_L1)
+        return std::nullopt;
+    return Place{place.file, place.path.first(depth)};
+}
+
+bool isInstanceKey(const Place &place)
+{
+    const std::optional<Place> key = instanceKeyOf(place);
+    return key && key->path == place.path;
+}
+
 yaml::Node sharedValueAt(ProjectEdit &edit, const Place &place)
 {
-    if (place.path.size() < 3 || place.path.first().key != "instances"_L1)
+    const std::optional<Place> key = instanceKeyOf(place);
+    if (!key)
         return {};
-    const Place shared = sharedPlace(edit, place.path.at(2).key);
+    const Place shared = sharedPlace(edit, key->path.last().key);
     if (shared.file.isEmpty() || isOverlay(*edit.loaded().configuration, place.file))
         return {};
     const yaml::Node value = edit.at(shared);
@@ -30,32 +45,34 @@ yaml::Node sharedValueAt(ProjectEdit &edit, const Place &place)
 
 bool isInherited(ProjectEdit &edit, const Place &place)
 {
-    return !sharedValueAt(edit, place).isMissing() && edit.at({place.file, place.path.first(3)}).isMissing();
+    const std::optional<Place> key = instanceKeyOf(place);
+    return key && !sharedValueAt(edit, place).isMissing() && edit.at(*key).isMissing();
 }
 
 void copyInherited(ProjectEdit &edit, const Place &place)
 {
-    if (!isInherited(edit, place))
+    const std::optional<Place> key = instanceKeyOf(place);
+    if (!key || !isInherited(edit, *key))
         return;
-    const yaml::Node value = sharedValueAt(edit, place);
-    const Place key{place.file, place.path.first(3)};
-    edit.setYaml(key, value.isScalar() ? yaml::writeScalar(value.text(), yaml::Style::Flow) : u"copy"_s);
-    const Result<QByteArray> bytes = edit.contents(key.file);
+    const yaml::Node value = sharedValueAt(edit, *key);
+    edit.setYaml(*key, value.isScalar() ? yaml::writeScalar(value.text(), yaml::Style::Flow) : u"copy"_s);
+    const Result<QByteArray> bytes = edit.contents(key->file);
     if (value.isScalar() || !bytes)
         return;
     edit.take(
-        yaml::replaceWithCollection({key.file, *bytes}, edit.at({key.file}), key.path, value)
-            .transform([&](const QList<TextEdit> &edits) { return QList<FileEdit>{{key.file, edits}}; }));
+        yaml::replaceWithCollection({key->file, *bytes}, edit.at({key->file}), key->path, value)
+            .transform([&](const QList<TextEdit> &edits) { return QList<FileEdit>{{key->file, edits}}; }));
 }
 
-std::optional<SharedEdit> editForAllInheriting(ProjectEdit edit, const Place &key, const KeyEdit &make)
+std::optional<SharedEdit> editForAllInheriting(ProjectEdit edit, const Place &place, const KeyEdit &make)
 {
-    if (!isInherited(edit, key))
+    const std::optional<Place> key = instanceKeyOf(place);
+    if (!key || !isInherited(edit, *key))
         return std::nullopt;
-    QStringList others = instancesInheriting(*edit.loaded().configuration, key.path.at(2).key);
-    others.removeAll(safeName(edit.at(Place{key.file, key.path.first(2)} / u"name").text()));
-    Place shared = sharedPlace(edit, key.path.at(2).key);
-    shared.path += key.path.sliced(3);
+    QStringList others = instancesInheriting(*edit.loaded().configuration, key->path.last().key);
+    others.removeAll(safeName(edit.at(key->parent() / u"name").text()));
+    Place shared = sharedPlace(edit, key->path.last().key);
+    shared.path += place.path.sliced(key->path.size());
     make(edit, shared);
     const Result<QList<FileEdit>> edits = edit.edits();
     return edits && !edits->isEmpty() && !others.isEmpty() ? std::optional(SharedEdit{*edits, others})

@@ -10,6 +10,10 @@ namespace csis::config {
 /// Where a key of `instance_defaults` is written. It has no file if the project has no such settings.
 Place sharedPlace(const ProjectEdit &edit, const QString &key);
 
+/// The key of an instance that `place` is, or lies in.
+std::optional<Place> instanceKeyOf(const Place &place);
+bool isInstanceKey(const Place &place);
+
 /// The value in `instance_defaults` of the instance's key that `place` is, or lies in. Missing if there is
 /// none.
 yaml::Node sharedValueAt(ProjectEdit &edit, const Place &place);
@@ -21,7 +25,7 @@ void copyInherited(ProjectEdit &edit, const Place &place);
 
 /// Makes the edit of an instance's key in `instance_defaults`. Nothing unless other instances inherit that
 /// key too.
-std::optional<SharedEdit> editForAllInheriting(ProjectEdit edit, const Place &key, const KeyEdit &make);
+std::optional<SharedEdit> editForAllInheriting(ProjectEdit edit, const Place &place, const KeyEdit &make);
 
 /// The names of the instances that take a key from `instance_defaults`.
 QStringList instancesInheriting(const Configuration &configuration, const QString &key);

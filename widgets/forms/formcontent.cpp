@@ -41,14 +41,6 @@ yaml::Node writtenInstanceDefaults(const rules::Verdict &verdict)
         .root.find(QString(model::instanceDefaultsKey));
 }
 
-// What a single file implies for an instance that has only a name.
-yaml::Node impliedInstanceKeys(const yaml::Node &singleFile)
-{
-    const yaml::Node bare = yaml::read({model::singleFile, "instances: [{name: a}]"}).root;
-    const QByteArray implied = config::impliedText(yaml::overlaid(singleFile, bare));
-    return yaml::read({model::impliedFile, implied}).root.find(u"instances").items().value(0);
-}
-
 // They are shown like the instance's own keys. Editing one overrides it for this instance.
 void addInheritedKeys(FormContent &content, const rules::Verdict &verdict)
 {
@@ -99,8 +91,9 @@ FormContent instanceDefaultsContent(const rules::VerdictPtr &verdict)
     content.kind = &model::instanceDefaultsKind();
     content.title = QCoreApplication::translate("csis::forms", "All instances");
     content.path = {{model::instanceDefaultsKey}};
-    const yaml::Node implied =
-        verdict->loaded.configuration->isSingleFile ? impliedInstanceKeys(content.item) : yaml::Node();
+    const yaml::Node implied = verdict->loaded.configuration->isSingleFile
+                                   ? config::impliedInstanceKeys(content.item)
+                                   : yaml::Node();
     content.item = writtenInstanceDefaults(*verdict);
     content.effective = [implied, written = content.item](const yaml::Path &path,
                                                           const schema::Field &field) {
