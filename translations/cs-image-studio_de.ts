@@ -1170,10 +1170,6 @@
         <translation>Damit das Projekt unverändert bleibt, lassen Sie die Option weg und geben ein temporäres Verzeichnis als Ziel an.</translation>
     </message>
     <message>
-        <source>`state query` shows which recorded instances no longer exist.</source>
-        <translation>`state query` zeigt, welche erfassten Instanzen nicht mehr existieren.</translation>
-    </message>
-    <message>
         <source>Omit it to change only the pin, and then run `plan` to see the effect.</source>
         <translation>Ohne die Option ändert sich nur die Bindung; `plan` zeigt danach die Auswirkung.</translation>
     </message>
@@ -1184,10 +1180,6 @@
     <message>
         <source>Only lists the builds, which is the default. Use --no-dry-run to delete them.</source>
         <translation>Listet die Builds nur auf; das ist die Voreinstellung. Mit --no-dry-run werden sie gelöscht.</translation>
-    </message>
-    <message>
-        <source>`state query` lists the unrecorded resources.</source>
-        <translation>`state query` listet die nicht erfassten Ressourcen auf.</translation>
     </message>
     <message>
         <source>`explain KIND:NAME` lists the entries that refer to the name.</source>
@@ -1204,10 +1196,6 @@
     <message>
         <source>`sandbox status` shows whether the emulator is running.</source>
         <translation>`sandbox status` zeigt, ob der Emulator läuft.</translation>
-    </message>
-    <message>
-        <source>`state query --target sandbox` checks the resources that the sandbox has now.</source>
-        <translation>`state query --target sandbox` prüft die Ressourcen, die die Sandbox jetzt hat.</translation>
     </message>
     <message>
         <source>Omit it to move the records. The original files are backed up first.</source>
@@ -2276,6 +2264,18 @@
     <message>
         <source>Add `public_keys` to their entries, and apply.</source>
         <translation>Fügen Sie ihren Einträgen `public_keys` hinzu, und wenden Sie an.</translation>
+    </message>
+    <message>
+        <source>`drift` shows which recorded instances no longer exist.</source>
+        <translation>`drift` zeigt, welche erfassten Instanzen nicht mehr existieren.</translation>
+    </message>
+    <message>
+        <source>`drift` lists the unrecorded resources.</source>
+        <translation>`drift` listet die nicht erfassten Ressourcen auf.</translation>
+    </message>
+    <message>
+        <source>`drift --target sandbox` checks the resources that the sandbox has now.</source>
+        <translation>`drift --target sandbox` prüft die Ressourcen, die die Sandbox jetzt hat.</translation>
     </message>
 </context>
 <context>
@@ -11343,6 +11343,10 @@ Holen Sie zuerst die Änderungen Ihres Teams.</translation>
     <message>
         <source>Packer plugin &apos;%1&apos; requested with different sources: %2 (requested by %3). Use the same `source` in all of them.</source>
         <translation>Das Packer-Plugin &apos;%1&apos; hat verschiedene Quellen: %2 (angefordert von %3). Verwenden Sie überall dieselbe `source`.</translation>
+    </message>
+    <message>
+        <source>a symbolic link leads from %1 out of the project or to a private file; remove the link, or replace it with a copy that may be committed</source>
+        <translation>ein symbolischer Link führt von %1 aus dem Projekt hinaus oder zu einer privaten Datei; entfernen Sie den Link, oder ersetzen Sie ihn durch eine Kopie, die committet werden darf</translation>
     </message>
 </context>
 <context>
