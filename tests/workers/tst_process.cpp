@@ -14,6 +14,8 @@
 #include <csignal>
 #include <thread>
 
+#include <sys/file.h>
+
 using namespace Qt::StringLiterals;
 using namespace csis::process;
 
@@ -235,6 +237,24 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitFor([&] { return !lives(child); }, 10000));
     }
 
+    void aParentThatDiesWhileStartingAChildLeavesNoLock()
+    {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+        QSKIP("Qt does not use vfork with a sanitizer");
+#endif
+        QTemporaryDir folder;
+        QFile lock(folder.filePath(u"lock"_s));
+        QVERIFY(lock.open(QIODevice::WriteOnly));
+        QProcess parent;
+        parent.setUnixProcessParameters(QProcess::UnixProcessFlag::CreateNewSession);
+        parent.start(QCoreApplication::applicationFilePath(), {u"--die-while-starting"_s, lock.fileName()});
+        QVERIFY(parent.waitForStarted());
+        const auto endLeftovers = qScopeGuard([group = pid_t(parent.processId())] { ::kill(-group, SIGKILL); });
+        QVERIFY(parent.waitForFinished());
+        QCOMPARE(parent.exitStatus(), QProcess::CrashExit);
+        QTRY_VERIFY_WITH_TIMEOUT(::flock(lock.handle(), LOCK_EX | LOCK_NB) == 0, 10000);
+    }
+
     // Whoever waits for a short command is let go at once when the end is asked for; else it has its time.
     void capturedCommandsEndWhenAsked()
     {
@@ -277,6 +297,18 @@ int main(int argc, char **argv)
         Command command;
         command.program = csis::test::environment("CSIS_TESTPROCESS");
         process.start(command);
+        return app.exec();
+    }
+    if (app.arguments().contains(u"--die-while-starting"_s)) {
+        QFile lock(app.arguments().last());
+        if (!lock.open(QIODevice::WriteOnly) || ::flock(lock.handle(), LOCK_EX) != 0)
+            return 1;
+        // At the earliest moment at which it has a child.
+        const auto die = [] { ::raise(SIGKILL); };
+        ::pthread_atfork(nullptr, die, nullptr);
+        Process process;
+        QObject::connect(&process, &Process::started, &process, die);
+        process.start(behaving(u"sleep=600"_s));
         return app.exec();
     }
     ProcessTest test;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "workers/process/guardian.h"
 
+#include <QProcess>
+
 #include <cerrno>
 #include <csignal>
 #include <ctime>
@@ -79,9 +81,12 @@ Guardian::~Guardian()
     close(m_write);
 }
 
-std::function<void()> Guardian::childPart(int graceSeconds) const
+void Guardian::guard(QProcess &process, int graceSeconds) const
 {
-    return [life = m_read, graceSeconds] {
+    // After a plain fork, Qt's child waits for its parent, and keeps all our locks forever if we are killed just then.
+    // With vfork, the child shares our memory until exec, so it must not write to any.
+    process.setUnixProcessParameters(QProcess::UnixProcessFlag::ResetSignalHandlers | QProcess::UnixProcessFlag::UseVFork);
+    process.setChildProcessModifier([life = m_read, graceSeconds] {
         setsid();
         if (life < 0)
             return;
@@ -97,7 +102,7 @@ std::function<void()> Guardian::childPart(int graceSeconds) const
             while (waitpid(between, nullptr, 0) < 0 && errno == EINTR) {
             }
         }
-    };
+    });
 }
 
 void Guardian::childStarted()

@@ -4,7 +4,7 @@
 
 #include "core/base/result.h"
 
-#include <functional>
+class QProcess;
 
 namespace csis::process {
 
@@ -18,8 +18,8 @@ public:
     Guardian(const Guardian &) = delete;
     Guardian &operator=(const Guardian &) = delete;
 
-    /// To be run in the child between fork and exec. Async-signal-safe. With no grace, the group is killed at once.
-    std::function<void()> childPart(int graceSeconds = 5) const;
+    /// To be called before the process starts. With no grace, the group is killed at once.
+    void guard(QProcess &process, int graceSeconds) const;
     /// To be called in the parent once the child has started or failed to.
     void childStarted();
 

@@ -73,8 +73,7 @@ void Job::start(const Command &command)
     m_process->setProcessEnvironment(command.environment);
     m_process->setWorkingDirectory(command.folder);
     m_process->setStandardInputFile(QProcess::nullDevice());
-    m_process->setUnixProcessParameters(QProcess::UnixProcessFlag::ResetSignalHandlers);
-    m_process->setChildProcessModifier(m_guardian->childPart(m_afterInterrupt == unlimitedPatience ? 600 : m_afterInterrupt == noPatience ? 0 : 5));
+    m_guardian->guard(*m_process, m_afterInterrupt == unlimitedPatience ? 600 : m_afterInterrupt == noPatience ? 0 : 5);
     logLifetime(*m_process, command);
     m_process->start(*program, command.arguments);
 }
