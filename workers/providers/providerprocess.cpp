@@ -46,7 +46,7 @@ ProviderProcess::ProviderProcess(const process::Command &command, const QString 
     m_process.setWorkingDirectory(command.folder);
     m_process.setStandardInputFile(QProcess::nullDevice());
     m_process.setStandardErrorFile(QProcess::nullDevice()); // it can contain credentials
-    m_guardian.guard(m_process, 0); // a provider ignores interrupts
+    m_guardian.guard(m_process, 0);                         // a provider ignores interrupts
     m_process.start(command.program, command.arguments);
     m_group = m_process.processId();
     m_guardian.childStarted();
