@@ -10,11 +10,11 @@ namespace csis::config {
 /// Where a key of `instance_defaults` is written. It has no file if the project has no such settings.
 Place sharedPlace(const ProjectEdit &edit, const QString &key);
 
-/// The key of an instance that `place` is, or lies in.
+/// The key of an instance that `place` is, or is part of.
 std::optional<Place> instanceKeyOf(const Place &place);
 bool isInstanceKey(const Place &place);
 
-/// The value in `instance_defaults` of the instance's key that `place` is, or lies in. Missing if there is
+/// The value in `instance_defaults` of the instance's key that `place` is, or is part of. Missing if there is
 /// none.
 yaml::Node sharedValueAt(ProjectEdit &edit, const Place &place);
 /// Whether the instance has that value now.
