@@ -92,8 +92,14 @@ endif()
 
 find_program(CSIS_CCACHE ccache)
 if(CSIS_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CSIS_CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CSIS_CCACHE} base_dir=${CMAKE_SOURCE_DIR} depend_mode=true sloppiness=pch_defines,time_macros,locale)
+  # ccache does not recognize GCC by the name c++, and would make each precompiled header again in a new clone.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER compiler_type=gcc)
+  endif()
 endif()
+# With absolute paths in the unity files, a second clone would find nothing in the cache.
+set(CMAKE_UNITY_BUILD_RELOCATABLE ON)
 add_feature_info(ccache CSIS_CCACHE "compiler cache")
 add_feature_info(Studio CSIS_STUDIO "desktop application")
 add_feature_info(tests CSIS_TESTS "test suite")

@@ -87,7 +87,7 @@ function(csis_test_program command name flavor standalone sources libraries)
       set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/CsisJoinTests.cmake)
       set(joined $<TARGET_PROPERTY:${program},CSIS_JOINED>)
       add_custom_command(OUTPUT ${unit} DEPENDS ${joined} ${script} VERBATIM
-        COMMAND ${CMAKE_COMMAND} -DOUTPUT=${unit} "-DSOURCES=${joined}" -P ${script})
+        COMMAND ${CMAKE_COMMAND} -DOUTPUT=${unit} -DTOP=${CMAKE_SOURCE_DIR} "-DSOURCES=${joined}" -P ${script})
       target_sources(${program} PRIVATE ${unit})
       target_compile_options(${program} PRIVATE -Wno-subobject-linkage) # GCC takes the tests for headers
       target_link_libraries(${program} PRIVATE csis_test_group)

@@ -150,10 +150,7 @@ csis_environment() {
             ;;
         esac
     fi
-    # shellcheck disable=SC2054 # the commas belong to a value
-    set+=("CCACHE_DIR=${CCACHE_DIR:-$CSIS_CACHE/ccache}" "CCACHE_BASEDIR=$CSIS_TOP" CCACHE_DEPEND=1
-        CCACHE_SLOPPINESS=pch_defines,time_macros
-        CMAKE_CXX_COMPILER_LAUNCHER=ccache CMAKE_C_COMPILER_LAUNCHER=ccache)
+    set+=("CCACHE_DIR=${CCACHE_DIR:-$CSIS_CACHE/ccache}")
     CSIS_ENV=(/usr/bin/env "${unset[@]}" "${set[@]}")
 }
 
