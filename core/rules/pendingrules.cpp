@@ -37,8 +37,6 @@ QString settingsText(const Pending &item, const auto &isWanted)
 
 void checkImmutable(const Subject &subject, Findings &findings)
 {
-    if (!subject.loads)
-        return;
     for (const Pending &item : subject.pending->items) {
         if (item.immutable.isEmpty())
             continue;
@@ -77,8 +75,6 @@ Advice adviceOnRow(const events::PendingItem &item)
 
 void checkInside(const Subject &subject, Findings &findings)
 {
-    if (!subject.loads)
-        return;
     for (const Pending &item : subject.pending->items) {
         if (item.inside.isEmpty())
             continue;
@@ -129,8 +125,6 @@ Location placeOfRemoval(const Subject &subject, const Pending &item)
 /// Reports what the other rules leave: the changes that an apply makes, or else those that it does not.
 void reportChanges(const Subject &subject, Findings &findings, bool areBlocked)
 {
-    if (!subject.loads)
-        return;
     for (const Pending &whole : subject.pending->items) {
         if (whole.action == Pending::Action::Create && whole.obstacle.isEmpty())
             continue;
@@ -166,6 +160,14 @@ void checkBlocked(const Subject &subject, Findings &findings)
         reportChanges(subject, findings, true);
 }
 
+/// In a project that does not load, a missing entry or value would look like a change.
+template<auto check>
+void ifProjectLoads(const Subject &subject, Findings &findings)
+{
+    if (subject.loads)
+        check(subject, findings);
+}
+
 } // namespace
 
 bool isPendingChange(const Diagnostic &finding)
@@ -176,10 +178,10 @@ bool isPendingChange(const Diagnostic &finding)
 QList<Rule> pendingChangeRules()
 {
     return {
-        {u"instance.pending"_s, Severity::Warning, checkInside},
-        {u"launch.immutable"_s, Severity::Error, checkImmutable},
-        {u"change.pending"_s, Severity::Warning, checkApplicable},
-        {u"change.blocked"_s, Severity::Warning, checkBlocked},
+        {u"instance.pending"_s, Severity::Warning, ifProjectLoads<checkInside>},
+        {u"launch.immutable"_s, Severity::Error, ifProjectLoads<checkImmutable>},
+        {u"change.pending"_s, Severity::Warning, ifProjectLoads<checkApplicable>},
+        {u"change.blocked"_s, Severity::Warning, ifProjectLoads<checkBlocked>},
     };
 }
 

@@ -26,7 +26,7 @@ ERRORS = {
     "lifecycle.prefix": "a YAML key",
     "lifecycle.unknown": "run", "state.unreadable": "run", "commit.": "run", "materialize.": "materialize",
 }
-ROW = re.compile(r'\{u"([a-z]+\.[a-z0-9-]+)"_s, Severity::\w+(?:, \w+)?\}', re.MULTILINE)
+ROW = re.compile(r'\{u"([a-z]+\.[a-z0-9-]+)"_s, Severity::\w+(?:, [\w<>]+)?\}', re.MULTILINE)
 ID = re.compile(r'"([a-z]+\.[a-z][a-z0-9-]*[a-z0-9])"')
 
 
