@@ -17,7 +17,8 @@ csis_test(boot_bake_plan PYTHON test_bake_plan.py NEEDS cs-image-system TIMEOUT 
 csis_test(boot_messages PYTHON test_messages.py NEEDS cs-image-system TIMEOUT 300 LABELS slow)
 csis_test(boot_first_login PYTHON test_first_login.py NEEDS cs-image-system LABELS long TIMEOUT 1200)
 csis_test(boot_login_profiles PYTHON test_login.py Profiles NEEDS cs-image-system LABELS long TIMEOUT 600)
-csis_test(boot_login_applies PYTHON test_login.py Applies NEEDS cs-image-system LABELS long extended TIMEOUT 1200)
+# Its tokens last seconds, so almost every request starts the AWS CLI.
+csis_test(boot_login_applies PYTHON test_login.py Applies NEEDS cs-image-system LABELS long extended TIMEOUT 2400 COST 1200)
 csis_test(boot_provider_lock PYTHON test_provider_lock.py NEEDS cs-image-system LABELS long TIMEOUT 600)
 csis_test(boot_first_account PYTHON test_first_account.py NEEDS cs-image-system LABELS long extended TIMEOUT 1800 COST 300)
 csis_test(boot_strict_emulator PYTHON test_strict_emulator.py NEEDS cs-image-system LABELS long TIMEOUT 1800)
