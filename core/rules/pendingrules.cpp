@@ -161,8 +161,7 @@ void checkBlocked(const Subject &subject, Findings &findings)
 }
 
 /// In a project that does not load, a missing entry or value would look like a change.
-template<auto check>
-void ifProjectLoads(const Subject &subject, Findings &findings)
+template<auto check> void ifProjectLoads(const Subject &subject, Findings &findings)
 {
     if (subject.loads)
         check(subject, findings);
