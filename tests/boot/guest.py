@@ -19,6 +19,7 @@ from support import INSTANCES, PEOPLE, TOFU, main
 GUEST = pathlib.Path(os.environ.get("CSIS_QEMU_GUEST", ""))
 # Without KVM the guest is slow, so it skips what the test does not need.
 UNUSED = "systemd-logind systemd-modules-load systemd-binfmt systemd-journal-flush systemd-journal-catalog-update systemd-random-seed ldconfig modprobe@"
+UNUSED += " unattended-upgrades"  # without logind it polls so often that the guest is never idle
 FASTER = " cryptomgr.notests systemd.ssh_auto=no systemd.default_device_timeout_sec=900 modprobe.blacklist=ata_piix,ata_generic,powernow_k8,acpi_cpufreq"
 FASTER += " systemd.default_timeout_start_sec=900"
 FASTER += "".join(f" systemd.mask={unit}.service" for unit in UNUSED.split())

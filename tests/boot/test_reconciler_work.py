@@ -264,6 +264,24 @@ print(minute)"""
         self.assertEqual(self.minutes_until_stop("pass"), 2 * 60 + 6)
         self.assertIn("cannot measure the GPU", json.dumps(self.request()["problems"]))
 
+    def test_the_watch_is_no_load(self):
+        """The kernel's counter is simulated: only the watch, its programs and `others` use the processor."""
+        self.launch()
+        script = """
+__name__ = "test"
+exec(open("/usr/local/sbin/csis-reconcile").read())
+read_file, others = read, 0
+read = lambda path: f"cpu {round(100 * sum(os.times()[:4])) + others} 0 0" if path == "/proc/stat" else read_file(path)
+before = Sample()
+run("python3", "-c", "import time\\nwhile time.process_time() < 0.3: pass")
+while time.process_time() < 1:
+    pass
+for others in (0, 20):
+    now = Sample()
+    now.time, now.disk, now.network = before.time + 1, before.disk, before.network
+    print(machine_load(before, now) or "idle")"""
+        self.assertEqual(self.sh(f"python3 - <<'END'{script}\nEND").split(), ["idle", "cpu"])
+
     def warnings_during(self, first_minute, count):
         """What the terminals get, and the notice at the end, on a simulated clock."""
         script = f"""

@@ -40,7 +40,8 @@ class Sample:
     def __init__(self) -> None:
         self.time = time.monotonic()
         ticks = os.sysconf("SC_CLK_TCK")
-        self.cpu = sum(map(int, read("/proc/stat").split()[1:4])) / ticks
+        # The watch and the programs that it runs are no load.
+        self.cpu = sum(map(int, read("/proc/stat").split()[1:4])) / ticks - sum(os.times()[:4])
         disks = [read(path).split() for path in glob.glob("/sys/block/[nsvx]*/stat")]  # not loop, dm or zram
         self.disk = 512 * sum(int(words[2]) + int(words[6]) for words in disks)
         cards = [line.replace(":", " ").split() for line in read("/proc/net/dev").splitlines()[2:]]

@@ -16,7 +16,7 @@ def check_kernels(home: str, pid: str, since: float) -> None:
     server = json.loads(read(glob.glob(f"{home}/.local/share/jupyter/runtime/*server-{pid}.json")[0]))
     url = "http://localhost:{port:d}/{0}api/kernels?no_track_activity=1".format(server["base_url"][1:], **server)
     request = urllib.request.Request(url, None, {"Authorization": "token " + server["token"]})
-    # The default opener loads every CA certificate, and the watch would count that CPU time as load.
+    # The default opener would load every CA certificate each minute.
     opener = urllib.request.OpenerDirector()
     opener.add_handler(urllib.request.HTTPHandler())
     kernels = json.load(opener.open(request, timeout=10))
