@@ -20,6 +20,7 @@ class Daily(Workstation):
         self.assertIn(f'"busy": "{reason}"', self.output("bob", "cat /run/csis-idle/status"))
 
     def test_a_working_day(self):
+        self.edit(FILE, "users: [bob]", "users: [bob], updates: none")
         self.apply("--no-wait")
         self.launch()
         self.assertIn("Permission denied", self.ssh("carol", "true").stderr)
@@ -38,15 +39,16 @@ class Daily(Workstation):
 
         self.edit(FILE, "[tree]", "[tree, psmisk]")
         self.assertIn("the distribution has no such package", self.apply(code=1))
-        self.edit(FILE, "psmisk]", "psmisc], updates: security")
-        self.assertIn("turn on security updates", self.apply())
+        self.edit(FILE, "psmisk]", "psmisc]")
+        self.edit(FILE, "updates: none", "updates: security")
+        self.assertIn("updates: none → security", self.apply())
         self.wait_for(lambda: self.output("csisadmin", "sudo cat /var/lib/csis/updates.json || :"), 900)
         self.assertIn("Security updates: last run at", self.cli("verify", "instance", "analysis").stdout)
         self.idle_stop_spares_work()
 
     def idle_stop_spares_work(self):
         self.edit(FILE, "updates: security", "idle_stop: 10m")
-        self.assertIn("stop it after 10 idle minutes", self.apply())
+        self.assertIn("idle_stop: none → 10m", self.apply())
         self.output("csisadmin", "sudo umount -at nfs4")  # its server is the guest itself
 
         job = self.output("bob", "setsid nohup sh -c 'while :; do :; done' >/dev/null 2>&1 & echo $!")
