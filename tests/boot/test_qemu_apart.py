@@ -43,6 +43,9 @@ systemd-run -q busybox nc -ll -p 20049 -e busybox nc 127.0.0.1 2049
 sleep 5
 exec mount -t nfs4 -o nfsvers=4.1,port=20049,nosuid,nodev 127.0.0.1:/fsap-1 "$2"
 """
+SLOW_MEASURING = """mkdir /run/systemd/system/csis-homes.service.d
+printf '[Service]\\nExecStart=\\nExecStart=sleep infinity\\nWorkingDirectory=/home\\n' >/run/systemd/system/csis-homes.service.d/slow.conf
+systemctl daemon-reload && systemctl restart csis-homes"""
 CONNECT = "python3 -c \"import socket; socket.create_connection(('127.0.0.1', 20049))\""
 
 
@@ -53,6 +56,7 @@ class Apart(Workstation):
         self.launch()
         self.output("bob", "echo shared >/mnt/shared/note; echo mine >kept")
         self.output("csisadmin", "sudo sh -c 'umask 77; echo private >/mnt/shared/roots'")
+        self.assertEqual(self.ssh("csisadmin", "sudo sh", SLOW_MEASURING).returncode, 0)
         self.edit(FILE, "storages: [shared]", f"{LIMITS}, storages: [{{name: shared, read_only: true}}]")
         self.assertNotIn("Pending", self.apply())
         self.try_each_guard()

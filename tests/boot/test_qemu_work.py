@@ -121,7 +121,7 @@ class Upgrade(Workstation):
         )
         self.output("csisadmin", "sudo sh -c '! grep -q reconcile_accounts /usr/local/sbin/csis-reconcile'")
         self.output("bob", "echo mine >file")
-        self.edit(FILE, "users: [bob], packages: []", "users: [carol], packages: [tree], idle_stop: 1d")
+        self.edit(FILE, "users: [bob], packages: []", "users: [carol], packages: [tree], idle_stop: 1d, limits: {home: 100 MiB}")
         printed = self.apply()
         self.assertNotRegex(printed, "Pending|before-mount")
         self.assertIn("Permission denied", self.ssh("bob", "true").stderr)

@@ -6,10 +6,11 @@ import re
 
 from .accounts import managed_account
 from .declaration import Declaration
+from .measuring import MEASURING_UNIT
 from .mountoptions import mount_options, set_fstab_option
 from .mounttable import is_mounted, mounted_at
 from .state import State
-from .system import Problem, Waiting, read, run
+from .system import Problem, Waiting, read, run, try_run
 
 # The property of a slice, the unit of its entry, and its value without a limit.
 SLICE_LIMITS = {"memory": ("MemoryMax", 1 << 20, "infinity"), "processes": ("TasksMax", 1, "33%")}
@@ -63,6 +64,7 @@ def limit_homes(declaration: Declaration, users: dict[int, str], limit: int) -> 
         return
     set_fstab_option("/home", "usrquota", bool(limit))
     if limit and "usrquota" not in mount_options("/home"):  # XFS turns quotas on only when it is mounted
+        try_run("systemctl", "stop", MEASURING_UNIT)  # it can be inside a home for hours
         run("umount", "/home", ok=(0, 32))
         run("mount", "/home", ok=(0, 32))
         if "usrquota" not in mount_options("/home"):
