@@ -121,7 +121,7 @@ class Launched(Live):
 
         self.stop()
         self.edit(PEOPLE, "[carol, dave]\n    admins: [carol, dave]", "[carol, bob]\n    admins: [carol]")
-        self.assertIn("not yet revoked for dave", self.apply())
+        self.assertIn("It revokes this when it starts: the login of dave.", self.apply())
         self.restart()
         self.assert_locked_out("dave")
         self.assert_locked_out("dave", "own")
