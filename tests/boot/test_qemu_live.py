@@ -304,7 +304,7 @@ class Older(Live):
         self.edit("tfmodules/aws_instance/main.tf", "= var.user_data\n", f'= templatefile("{self.project}/old.tftpl", {values})\n')
         self.edit("tfmodules/aws_instance/main.tf", "= var.user_data_base64\n", "= null\n")
         self.edit("cfg/_config.yml", "live_updates: true", "live_updates: false")
-        self.apply()
+        self.assertIn("is not revoked for alice and carol", self.apply(code=1))  # the script gives them another key
         self.launch()
         self.edit("cfg/_config.yml", "live_updates: false", "live_updates: true")
         self.remove_bob()
