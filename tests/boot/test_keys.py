@@ -31,7 +31,7 @@ ELSEWHERE = {
     r".*\.credentials\.aws_.*": "sign-in",
     r"runtime_builders\.(ephemeral|retention_keep)|images\.retention": "dispose",
     r".*\.(protect|on_remove|moved_from|final_snapshot|image_policy|parent_policy|teardown_after)": "runs with meta-state",
-    r"former_ids|original_id|removed(\..*)?|config\.(explicit_removal|final_snapshots)": "runs with meta-state",
+    r"uuid|former_ids|original_id|removed(\..*)?|config\.(explicit_removal|final_snapshots)": "runs with meta-state",
     r"images\.type|os_builders\.runtimes\.image_builder": "images baked elsewhere, or with an AMI per runtime",
     r"images\.tests\.post_bake": "verify",
     r"instances\.secrets": "the side effect grant-access",
