@@ -12,6 +12,7 @@ add_custom_target(csis_tests ALL)
 #   PYTHON <script> <argument>...
 #   COMMAND <program or target> <argument>...
 # NEEDS       The programs that the test starts. It gets the path of no other, so it cannot run a stale one.
+# TIMEOUT     Ends a test that hangs, by default after 600 s. Allow three times its duration on a busy computer.
 # ROWS        Makes each row a test named <name>_<row>, so that the rows run in parallel.
 # BENCH       Also runs these functions as the benchmark <name>_bench, with CSIS_BENCH set.
 # STANDALONE  Builds a program of its own, test_<name>: for a main(), macros, or declarations in the global namespace.
@@ -39,10 +40,8 @@ function(csis_test name)
   if(TARGET ${program})
     list(APPEND T_NEEDS ${program})
   endif()
-  if(NOT T_TIMEOUT AND "slow" IN_LIST T_LABELS) # they share the cores with the long tests
+  if(NOT T_TIMEOUT)
     set(T_TIMEOUT 600)
-  elseif(NOT T_TIMEOUT)
-    set(T_TIMEOUT 120)
   endif()
 
   set(tests ${name})

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 # Whole runs with the real tool against the sandbox.
-csis_test(runstop SOURCES tst_runstop.cpp NEEDS cs-image-system testprocess LABELS e2e TIMEOUT 300)
+csis_test(runstop SOURCES tst_runstop.cpp NEEDS cs-image-system testprocess LABELS e2e)
 csis_test(completegate SOURCES tst_completegate.cpp NEEDS cs-image-system LABELS e2e TIMEOUT 900)
 csis_test(statemigration SOURCES tst_statemigration.cpp USES csis_core_meta NEEDS cs-image-system LABELS e2e TIMEOUT 1200
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)

@@ -4,15 +4,15 @@ csis_test_library(csis_test_trees SOURCES treesupport.cpp meaning.cpp USES csis_
 
 csis_test(lifecycle_reference SOURCES tst_reference.cpp USES csis_test_trees)
 csis_test(lifecycle_golden SOURCES tst_golden.cpp USES csis_test_trees LABELS update)
-csis_test(lifecycle_provenance SOURCES tst_provenance.cpp USES csis_test_trees TIMEOUT 300 LABELS slow)
+csis_test(lifecycle_provenance SOURCES tst_provenance.cpp USES csis_test_trees LABELS slow)
 csis_test(lifecycle_emitter SOURCES tst_emitter.cpp USES csis_test_trees LABELS slow)
 csis_test(lifecycle_recording SOURCES tst_recording.cpp USES csis_test_trees)
-csis_test(lifecycle_sealing SOURCES tst_sealing.cpp USES csis_test_trees csis_core_rules TIMEOUT 300 LABELS slow)
+csis_test(lifecycle_sealing SOURCES tst_sealing.cpp USES csis_test_trees csis_core_rules LABELS slow)
 csis_test(lifecycle_statemove SOURCES tst_statemove.cpp USES csis_test_trees)
 csis_test(lifecycle_scripts SOURCES tst_scripts.cpp USES csis_test_trees)
 csis_test(lifecycle_guards SOURCES tst_guards.cpp USES csis_test_trees)
 csis_test(lifecycle_speed STANDALONE OPTIMIZED SOURCES bench_generation.cpp USES csis_core_rules csis_tests_synthetic
-  LABELS bench TIMEOUT 600)
+  LABELS bench)
 
 # The golden files are the emission, so the real tool judges them: one test a root.
 file(GLOB roots CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR}/tests/golden ${CMAKE_SOURCE_DIR}/tests/golden/*/generated/*/*/*-generation)
@@ -22,5 +22,5 @@ foreach(root ${roots})
   list(POP_FRONT steps example)
   list(GET steps 2 builder)
   list(JOIN steps "/" below)
-  csis_test(emitted.${example}.${builder} PYTHON check_root.py ${CMAKE_SOURCE_DIR} ${example} ${below} TIMEOUT 300)
+  csis_test(emitted.${example}.${builder} PYTHON check_root.py ${CMAKE_SOURCE_DIR} ${example} ${below})
 endforeach()

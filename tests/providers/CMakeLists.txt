@@ -18,7 +18,7 @@ add_dependencies(providers_pool providers_pool_server)
 
 set(libraries csis_workers_providers csis_workers_tools)
 csis_test(providers_plans SOURCES tst_plans.cpp fixture.cpp USES ${libraries} LABELS e2e TIMEOUT 1200 COST 550)
-csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e TIMEOUT 600)
-csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long TIMEOUT 600
+csis_test(providers_failures SOURCES tst_failures.cpp fixture.cpp USES ${libraries} NEEDS providers_owner LABELS e2e)
+csis_test(providers_terraform SOURCES tst_terraform.cpp fixture.cpp USES ${libraries} LABELS long
   ROWS plansAreEqual:current plansAreEqual:oldest)
 set_tests_properties(providers_terraform_oldest PROPERTIES LABELS soak)

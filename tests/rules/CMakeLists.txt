@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
 csis_test(rules_reference SOURCES tst_reference.cpp USES csis_core_rules)
-csis_test(rules_facts SOURCES tst_facts.cpp factsfile.h factsfile.cpp USES csis_core_rules TIMEOUT 300 LABELS slow update)
+csis_test(rules_facts SOURCES tst_facts.cpp factsfile.h factsfile.cpp USES csis_core_rules LABELS slow update)
 csis_test(rules_findings SOURCES tst_findings.cpp USES csis_core_rules)
 csis_test(rules_references SOURCES tst_references.cpp USES csis_core_rules)
 csis_test(rules_memory SOURCES tst_memory.cpp USES csis_core_rules)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-csis_test(safety_intent SOURCES tst_intentproperty.cpp USES csis_test_trees TIMEOUT 300 LABELS slow)
+csis_test(safety_intent SOURCES tst_intentproperty.cpp USES csis_test_trees LABELS slow)
 csis_test(team_property OPTIMIZED SOURCES tst_teamproperty.cpp simulatedroot.h USES csis_test_trees csis_core_operations TIMEOUT 3000
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3000000 COST 90 LABELS slow)
 

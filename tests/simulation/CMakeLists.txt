@@ -8,7 +8,7 @@ set_target_properties(simulated_tofu PROPERTIES OUTPUT_NAME tofu RUNTIME_OUTPUT_
 csis_test_library(csis_test_simulation SOURCES project.cpp awsapi.cpp partsapi.cpp ../cloud/standin.cpp USES csis_app_cli)
 set_target_properties(csis_test_simulation PROPERTIES UNITY_BUILD ON)
 
-csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp TIMEOUT 400)
+csis_test(simulated_runs SIMULATED SOURCES tst_simulatedruns.cpp)
 csis_test(simulated_drift SIMULATED SOURCES tst_drift.cpp LABELS slow)
 csis_test(simulated_condition SIMULATED SOURCES tst_condition.cpp LABELS slow)
 csis_test(simulated_schedules SIMULATED SOURCES tst_schedules.cpp LABELS slow)

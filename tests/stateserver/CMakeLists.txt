@@ -4,13 +4,13 @@
 set(bench_transport BENCH slowClients manyIdleConnections guessedPasswords)
 set(bench_tls BENCH stalledHandshakes)
 foreach(one protocol transport durability tls backup)
-  csis_test(stateserver_${one} SOURCES tst_${one}.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server TIMEOUT 300
+  csis_test(stateserver_${one} SOURCES tst_${one}.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server
     ${bench_${one}})
 endforeach()
 set_property(TEST stateserver_transport stateserver_durability stateserver_tls stateserver_backup PROPERTY LABELS slow)
 csis_test(stateserver_disk STANDALONE SOURCES tst_disk.cpp USES csis_workers_stateserver)
 # A simulated disk: a sample of its faults by default, and all of them as a soak test.
-csis_test(stateserver_powercut STANDALONE SOURCES tst_powercut.cpp simulateddisk.cpp USES csis_workers_stateserver TIMEOUT 300 LABELS slow)
+csis_test(stateserver_powercut STANDALONE SOURCES tst_powercut.cpp simulateddisk.cpp USES csis_workers_stateserver LABELS slow)
 csis_test(stateserver_powercut_all COMMAND test_stateserver_powercut LABELS soak TIMEOUT 1800
   ENVIRONMENT CSIS_ALL_CUTS=1 QTEST_FUNCTION_TIMEOUT=1800000)
 # A sanitizer has to be loaded first itself.
@@ -20,9 +20,9 @@ if(NOT CSIS_SANITIZE)
   csis_test_needs(stateserver_durability csis_flushwatch)
 endif()
 csis_test(stateserver_terraform SOURCES tst_terraform.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server LABELS e2e basic
-  TIMEOUT 600 ENVIRONMENT QTEST_FUNCTION_TIMEOUT=300000)
+  ENVIRONMENT QTEST_FUNCTION_TIMEOUT=300000)
 csis_test(stateserver_bench STANDALONE OPTIMIZED SOURCES tst_bench.cpp USES csis_core_statestore Qt6::Network NEEDS csis-state-server
-  LABELS bench TIMEOUT 300)
+  LABELS bench)
 
 csis_test(stateserver_panel WIDGETS SOURCES tst_panel.cpp USES csis_app_serverpanel Qt6::Network NEEDS csis-state-server)
 

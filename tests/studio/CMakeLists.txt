@@ -10,5 +10,5 @@ csis_test(project_flows WIDGETS SOURCES tst_projectflows.cpp USES csis_tests_stu
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 csis_test(month_of_metrics STANDALONE WIDGETS SOURCES tst_month.cpp ../cloud/standin.cpp USES csis_tests_studio NEEDS cs-image-system LABELS e2e TIMEOUT 900
   ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
-csis_test(workbench WIDGETS SIMULATED SOURCES tst_workbench.cpp USES csis_tests_studio LABELS slow TIMEOUT 300)
+csis_test(workbench WIDGETS SIMULATED SOURCES tst_workbench.cpp USES csis_tests_studio LABELS slow)
 set_tests_properties(workbench PROPERTIES FIXTURES_SETUP screenshots)
