@@ -202,6 +202,20 @@ private Q_SLOTS:
                  QStringList{u"22"_s});
     }
 
+    void statusAsksForTheAccountAndItsSnapshotsOnce()
+    {
+        const SimulatedProject project(labProject());
+        CSIS_ENDS_WITH(project.apply(), 0);
+        const auto asked = [&] {
+            return QList{project.aws().count("GetCallerIdentity"), project.aws().count("DescribeSnapshots")};
+        };
+        for (const char *command : {"status", "status --all --billed"}) {
+            const QList before = asked();
+            CSIS_ENDS_WITH(project.command(command), 0);
+            QCOMPARE(asked(), (QList{before[0] + 1, before[1] + 1}));
+        }
+    }
+
     void aCloneThatHasNotPulled()
     {
         SimulatedProject project(projectOfEveryKind());

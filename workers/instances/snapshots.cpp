@@ -15,6 +15,7 @@
 #include "core/yaml/edits.h"
 #include "workers/cloud/accounts.h"
 #include "workers/files/system.h"
+#include "workers/instances/awsview.h"
 #include "workers/project/projectedits.h"
 #include "workers/runs/accountcheck.h"
 #include "workers/runs/say.h"
@@ -63,6 +64,53 @@ QMap<QString, const model::Builder *> buildersByRuntime(const LoadedTree &tree, 
             builders.insert(runtime->name, builder.get());
     }
     return builders;
+}
+
+using SnapshotLister = std::function<Result<QList<live::Resource>>(const model::Builder &)>;
+
+// The volume's ID survives a rename. The tags find the snapshots of earlier volumes.
+Result<QList<StorageSnapshot>> projectSnapshots(const LoadedTree &tree, const QString &name,
+                                                const SnapshotLister &listAccountOf)
+{
+    const model::GlobalSettings &settings = tree.configuration->settings;
+    const meta::Resources resources(tree.meta);
+    QHash<QString, QString> storageByVolume;
+    for (const QString &storage : tree.meta.storageState.keys()) {
+        const meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
+        storageByVolume.insert(record.snapshot.volume, storage);
+        storageByVolume.insert(record.id, storage);
+    }
+    storageByVolume.remove({});
+
+    QList<StorageSnapshot> found;
+    QSet<QString> listed; // runtimes can share a region
+    for (const model::Builder *builder : buildersByRuntime(tree, name)) {
+        const auto snapshots = listAccountOf(*builder);
+        if (!snapshots)
+            return std::unexpected(snapshots.error());
+        for (const live::Resource &snapshot : *snapshots) {
+            const live::AwsTags tags =
+                aws::isForeign(settings, snapshot.tags) ? live::AwsTags() : snapshot.tags;
+            const QString storage =
+                storageByVolume.value(snapshot.settings.value(u"volume"_s), tags.value(u"csis_storage"_s));
+            const QString instance = storage.isEmpty() ? tags.value(u"csis_instance"_s) : QString();
+            const model::Builder *own = volumeBuilderOf(tree, storage);
+            const QString item = storage + instance;
+            if (item.isEmpty() || (!own && !aws::isOwn(settings, tags)) ||
+                (!name.isEmpty() && item != name) || listed.contains(snapshot.id))
+                continue;
+            listed.insert(snapshot.id);
+            found.append(
+                {storage, snapshot, instance, own && own->runtime == builder->runtime ? own : builder});
+        }
+    }
+    if (found.isEmpty() && !name.isEmpty() && !volumeBuilderOf(tree, name) &&
+        !tree.meta.instanceState.contains(name))
+        return notAVolume(name);
+    std::ranges::stable_sort(found, std::greater(), [](const StorageSnapshot &one) {
+        return one.snapshot.settings.value(u"started"_s);
+    });
+    return found;
 }
 
 Advice adviceOnLostVolume(const StorageSnapshot &source)
@@ -185,50 +233,22 @@ Result<bool> isVolumeLost(const LoadedTree &tree, const QString &storage)
         });
 }
 
-// The volume's ID survives a rename. The tags find the snapshots of earlier volumes.
 Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &name)
 {
-    const model::GlobalSettings &settings = tree.configuration->settings;
-    const meta::Resources resources(tree.meta);
-    QHash<QString, QString> storageByVolume;
-    for (const QString &storage : tree.meta.storageState.keys()) {
-        const meta::ResourceRecord record = resources.find(aws::storagesKind, storage);
-        storageByVolume.insert(record.snapshot.volume, storage);
-        storageByVolume.insert(record.id, storage);
-    }
-    storageByVolume.remove({});
-
-    QList<StorageSnapshot> found;
-    QSet<QString> listed; // runtimes can share a region
-    for (const model::Builder *builder : buildersByRuntime(tree, name)) {
-        const auto snapshots = clientOfBuilder(tree, *builder).and_then([](const cloud::AwsClient &client) {
+    return projectSnapshots(tree, name, [&](const model::Builder &builder) {
+        return clientOfBuilder(tree, builder).and_then([](const cloud::AwsClient &client) {
             return client.snapshotsNamed({});
         });
-        if (!snapshots)
-            return std::unexpected(snapshots.error());
-        for (const live::Resource &snapshot : *snapshots) {
-            const live::AwsTags tags =
-                aws::isForeign(settings, snapshot.tags) ? live::AwsTags() : snapshot.tags;
-            const QString storage =
-                storageByVolume.value(snapshot.settings.value(u"volume"_s), tags.value(u"csis_storage"_s));
-            const QString instance = storage.isEmpty() ? tags.value(u"csis_instance"_s) : QString();
-            const model::Builder *own = volumeBuilderOf(tree, storage);
-            const QString item = storage + instance;
-            if (item.isEmpty() || (!own && !aws::isOwn(settings, tags)) ||
-                (!name.isEmpty() && item != name) || listed.contains(snapshot.id))
-                continue;
-            listed.insert(snapshot.id);
-            found.append(
-                {storage, snapshot, instance, own && own->runtime == builder->runtime ? own : builder});
-        }
-    }
-    if (found.isEmpty() && !name.isEmpty() && !volumeBuilderOf(tree, name) &&
-        !tree.meta.instanceState.contains(name))
-        return notAVolume(name);
-    std::ranges::stable_sort(found, std::greater(), [](const StorageSnapshot &one) {
-        return one.snapshot.settings.value(u"started"_s);
     });
-    return found;
+}
+
+Result<QList<StorageSnapshot>> listSnapshots(AwsView &aws)
+{
+    return projectSnapshots(aws.tree(), {}, [&](const model::Builder &builder) {
+        return aws.account(builder.name).and_then([](cloud::AccountView *account) {
+            return account->resources(u"snapshot"_s);
+        });
+    });
 }
 
 std::expected<AwaitSnapshot, CommandAnswer> createSnapshot(const TreeOptions &options, const QString &storage,

@@ -9,6 +9,8 @@
 
 namespace csis::runs {
 
+class AwsView;
+
 /// For the project's target, after a check of the account.
 Result<cloud::AwsClient> clientOfBuilder(const LoadedTree &tree, const model::Builder &builder);
 
@@ -27,6 +29,8 @@ live::AwsTags snapshotTags(const config::Configuration &configuration, const mod
 
 /// The snapshots of a storage or an instance, or of all, including destroyed ones. The newest come first.
 Result<QList<StorageSnapshot>> listSnapshots(const LoadedTree &tree, const QString &name);
+/// Those of the whole project, from the accounts that `aws` has already signed in to.
+Result<QList<StorageSnapshot>> listSnapshots(AwsView &aws);
 /// The one of those that has an ID. Fails unless it is complete.
 Result<StorageSnapshot> findSnapshot(const LoadedTree &tree, const QString &name, const QString &id);
 /// The snapshot that a run took before it deleted the recorded volume; empty if there is none.

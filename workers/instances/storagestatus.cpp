@@ -28,10 +28,9 @@ StorageStatus storageRow(const operations::Wanted &wanted, const live::Resource 
     return row;
 }
 
-Result<void> addSnapshotRows(QMap<QString, StorageStatus> &rows, const QStringList &volumes,
-                             const LoadedTree &tree)
+Result<void> addSnapshotRows(QMap<QString, StorageStatus> &rows, const QStringList &volumes, AwsView &aws)
 {
-    return listSnapshots(tree, {}).transform([&](const QList<StorageSnapshot> &found) {
+    return listSnapshots(aws).transform([&](const QList<StorageSnapshot> &found) {
         for (const QString &name : volumes)
             rows[name].snapshotsKnown = true;
         for (const auto &[storage, snapshot, instance, builder] : found) {
@@ -73,7 +72,7 @@ void addStorageStatus(operations::DeploymentStatus &status, AwsView &aws, const 
                        .arg(wanted.name, mention(Remedies::sync())));
         }
     }
-    if (const Result<void> listed = volumes.isEmpty() ? Result<void>() : addSnapshotRows(rows, volumes, tree);
+    if (const Result<void> listed = volumes.isEmpty() ? Result<void>() : addSnapshotRows(rows, volumes, aws);
         !listed)
         report(tr("Cannot list the snapshots: %1").arg(listed.error().message));
     for (const model::ItemRef &item : lifecycle::deployedItems(tree.meta)) {
