@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: CSIS Studio contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Operations and response fields that stateless mode relies on, and that moto 5.2.1 lacks."""
+"""Operations and response fields that stateless mode relies on, and that moto lacks."""
 
 import copy
 import functools
@@ -291,9 +291,9 @@ def fix_events() -> None:
         return backend.tagger.list_tags_for_resource(arn)
 
     @wraps("events.models.EventsBackend")
-    def tag_resource(original: Any, backend: Any, arn: str, tags: Any) -> None:
-        original(backend, arn, [])
-        backend.tagger.tag_resource(arn, tags)
+    def tag_resource(original: Any, backend: Any, arn: str, tags: dict[str, str]) -> None:
+        original(backend, arn, {})
+        backend.tagger.tag_resource(arn, backend.tagger.convert_dict_to_tags_input(tags))
 
     @wraps("events.models.EventsBackend")
     def untag_resource(original: Any, backend: Any, arn: str, keys: Any) -> None:
