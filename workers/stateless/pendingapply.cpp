@@ -73,9 +73,9 @@ PendingApply::PendingApply(DiscoveryScope scope, const Inventory &inventory, con
             m_created.insert(escaped(instance.address).value_or(QString()), instance.address.text());
     }
     for (const Seed &seed : released) {
-        // `destroy` ignores `removed` blocks.
+        // `destroy` ignores `removed` blocks. A default VPC and its like outlive their destroy.
         if (const PlannedInstance *instance = view.find(seed.address.text());
-            instance && instance->destroys())
+            instance && instance->destroys() && !seed.address.type.startsWith("aws_default_"_L1))
             continue;
         // Terraform does not refresh a resource that a `removed` block names, so the plan may not show its
         // tags.
